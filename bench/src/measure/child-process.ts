@@ -22,7 +22,11 @@ export function startProcess(
   { execPath = process.execPath }: { readonly execPath?: string } = {},
 ): Child {
   const file = new URL(`../processes/${program}.js`, import.meta.url);
-  const child = fork(file, args, { execPath, execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
+  const child = fork(file, args, {
+    execPath,
+    execArgv: ['--expose-gc'],
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
     next: () =>

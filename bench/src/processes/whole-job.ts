@@ -1,8 +1,9 @@
 import 'reflect-metadata';
-import type { Effect, StartShop } from '../whole-job/job.js';
+import type { StartShop } from '../whole-job/job.js';
 import { useLastRelease } from '../whole-job/last-release.js';
+import { JOB } from '../whole-job/own-job.js';
 import { type Round, Rounds } from '../whole-job/rounds.js';
-import { OF_LAST_RELEASE, type ShopName, type SideName } from '../whole-job/sides.js';
+import { OF_LAST_RELEASE, type ShopName, type SideName, UNORDERED } from '../whole-job/sides.js';
 
 // Runs one side of the whole-job benchmark. It responds to each Round with a RoundResult.
 
@@ -14,7 +15,11 @@ const SHOPS: Readonly<Record<ShopName, () => Promise<StartShop>>> = {
     (await import('../whole-job/listener-shop.js')).startListenerWithoutTransaction,
   'batch listener': async () => (await import('../whole-job/listener-shop.js')).startBatchListener,
   'batch listener, one statement': async () => (await import('../whole-job/listener-shop.js')).startBulkListener,
-  emit: async () => (await import('../whole-job/partial-shops.js')).startEmitter,
+  '@EmitsEvent': async () => (await import('../whole-job/partial-shops.js')).startDecoratedEmitter,
+  'emit()': async () => (await import('../whole-job/partial-shops.js')).startEmitter,
+  'loop of emits': async () => (await import('../whole-job/partial-shops.js')).startEmitLoop,
+  HTTP: async () => (await import('../whole-job/remote-shops.js')).startOverHttp,
+  NATS: async () => (await import('../whole-job/remote-shops.js')).startOverNats,
   'inbox route': async () => (await import('../whole-job/partial-shops.js')).startInboxRoute,
   'graphile-worker': async () => (await import('../whole-job/graphile-shop.js')).startGraphile,
   'graphile-worker with an inbox': async () => (await import('../whole-job/graphile-shop.js')).startGraphileWithInbox,
@@ -23,12 +28,15 @@ const SHOPS: Readonly<Record<ShopName, () => Promise<StartShop>>> = {
   'hand-written': async () => (await import('../whole-job/hand-written-shop.js')).startHandWritten,
 };
 
-const [side, effect, url] = process.argv.slice(2) as [SideName, Effect, string]; // given by the target
-const rounds = new Rounds();
+const [side, , url] = process.argv.slice(2) as [SideName, string, string]; // given by the target
+const rounds = new Rounds(JOB);
 if (side.endsWith(OF_LAST_RELEASE)) useLastRelease();
-const startShop = await SHOPS[side.replace(OF_LAST_RELEASE, '') as ShopName](); // what remains without the suffix
-const shop = await startShop(url, effect, rounds.apply);
+const startShop = await SHOPS[side.replace(OF_LAST_RELEASE, '').replace(UNORDERED, '') as ShopName](); // what remains without the suffix
+const shop = await startShop(url, rounds.apply);
 
-process.on('disconnect', () => process.exit(0));
+process.on('disconnect', async () => {
+  await shop.close?.();
+  process.exit(0);
+});
 process.on('message', async (round: Round) => process.send?.(await rounds.run(shop, round)));
 process.send?.('ready');

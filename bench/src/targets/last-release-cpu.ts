@@ -4,9 +4,9 @@ import { measureSides, type Results } from '../whole-job/measure-sides.js';
 import { WRITERS } from '../whole-job/rounds.js';
 import { OF_LAST_RELEASE, type ShopName, type SideName } from '../whole-job/sides.js';
 import type { Bench, Target } from './target.js';
-import { workloadsOf } from './whole-job.js';
+import { workloadsOf } from './unordered-job.js';
 
-const SHOPS: readonly ShopName[] = ['emit', 'listener', 'inbox route'];
+const SHOPS: readonly ShopName[] = ['@EmitsEvent', 'listener', 'inbox route'];
 
 interface Row {
   readonly comparison: Comparison;
@@ -50,6 +50,6 @@ async function compareCpu(bench: Bench, current: ShopName, rounds: number, order
   const mean = ratios.reduce((sum, ratio) => sum + ratio) / ratios.length;
   return {
     comparison: compare(current, figureOf(current), figureOf(released), { atMost: 1.03 }),
-    note: `For the ${current}, the ratios of the rounds range from ${Math.min(...ratios).toFixed(3)} to ${Math.max(...ratios).toFixed(3)}, and their mean is ${mean.toFixed(3)}.`,
+    note: `For "${current}", the ratios of the rounds range from ${Math.min(...ratios).toFixed(3)} to ${Math.max(...ratios).toFixed(3)}, and their mean is ${mean.toFixed(3)}.`,
   };
 }

@@ -11,7 +11,7 @@ interface Row {
 }
 
 /** An outbox table, one polling loop, and a transaction with a dedupe record for each event. It has no lease and no retry. */
-export const startHandWritten: StartShop = async (url, _, apply) => {
+export const startHandWritten: StartShop = async (url, apply) => {
   const dataSource = await connect(url);
   await dataSource.query('create table outbox (id bigserial primary key, payload jsonb)');
   await dataSource.query(CREATE_PROCESSED);

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DataSource } from 'typeorm';
 
@@ -13,8 +14,30 @@ export const MAIL_CALLS = 32;
 /** TypeORM's default. */
 export const POOL_SIZE = 10;
 
-/** What the handler does for an order. */
-export type Effect = 'insert' | 'mail';
+/** With an order, a fetch of pg-boss reads the whole backlog, so it needs large batches. */
+export const BATCH_SIZE = { ordered: 1000, unordered: 100 } as const;
+
+export const NATS_URL: string = process.env.NATS_URL ?? 'nats://127.0.0.1:4222';
+
+/** How orders share aggregates. With `three each`, three orders in a row have the same one. */
+export type Aggregates = 'one each' | 'three each' | 'ten aggregates' | 'one aggregate';
+
+export const SPREADS: readonly Aggregates[] = ['one each', 'three each', 'ten aggregates'];
+
+export interface Job {
+  /** What the handler does for an order. `varied` is a call of varying length, followed by the insert. */
+  readonly effect: 'insert' | 'mail' | 'varied';
+  /** The job queues keep the same order for `numbered` as for `default`. */
+  readonly order: 'default' | 'numbered' | 'none';
+  readonly aggregates: Aggregates;
+  readonly load: 'sustained' | 'backlog' | 'paced';
+}
+
+export function aggregateIn(aggregates: Aggregates, order: number): string {
+  if (aggregates === 'one each') return `o${order}`;
+  if (aggregates === 'three each') return `o${Math.floor(order / 3)}`;
+  return `o${aggregates === 'ten aggregates' ? order % 10 : 0}`;
+}
 
 /** Runs the effect of some orders and notes when it began and ended. */
 export type Apply = (orders: readonly number[], effect: () => Promise<unknown>) => Promise<void>;
@@ -25,12 +48,26 @@ export interface Shop {
   place(order: number): Promise<unknown>;
   /** Stores many events in one transaction. */
   fill(orders: readonly number[]): Promise<unknown>;
+  /** Its effects are the writers' transactions, which have no order. */
+  readonly onlyEmits?: true;
+  /** The maintenance that the side's manual recommends. It is not timed. */
+  tidy?(): Promise<unknown>;
+  /** Removes what the side has created outside its database. */
+  close?(): Promise<unknown>;
 }
 
-export type StartShop = (url: string, effect: Effect, apply: Apply) => Promise<Shop>;
+export type StartShop = (url: string, apply: Apply) => Promise<Shop>;
 
 export function callMailService(): Promise<void> {
   return sleep(MAIL_CALL_MS);
+}
+
+export const MEAN_CALL_MS = 15;
+
+/** The times are exponentially distributed. A hash of the order gives every side the same ones. */
+export function callVaryingService(order: number): Promise<void> {
+  const share = (hash('md5', String(order), 'buffer').readUInt16BE() + 1) / 65_536;
+  return sleep(-MEAN_CALL_MS * Math.log(share));
 }
 
 export const CREATE_PROCESSED = 'create table processed (id bigint primary key)';

@@ -2,14 +2,10 @@ import { Inject, Injectable, Module, type Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
-  AggregateId,
-  EmitsEvent,
   InboxModule,
   inboxMigrations,
   OnOutboxEvent,
-  OutboxEvent,
   OutboxModule,
-  OutboxService,
   outboxMigrations,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
@@ -17,39 +13,15 @@ import { DataSource } from 'typeorm';
 import {
   type Apply,
   callMailService,
-  INSERT_ORDER,
   INSERT_SHIPMENT,
   INSERT_SHIPMENT_IF_NEW,
   INSERT_SHIPMENTS,
-  NOTE,
   POOL_SIZE,
   type Shop,
   type StartShop,
 } from './job.js';
-
-const APPLY = Symbol('apply');
-
-@OutboxEvent('order.placed', { aggregate: 'order' })
-export class OrderPlaced {
-  @AggregateId() id: string;
-  order: number;
-  note: string;
-}
-
-export function fieldsOf(order: number): OrderPlaced {
-  return { id: `o${order}`, order, note: NOTE };
-}
-
-@Injectable()
-class Orders {
-  constructor(private readonly dataSource: DataSource) {}
-
-  @EmitsEvent(OrderPlaced, fieldsOf)
-  async place(order: number): Promise<number> {
-    await this.dataSource.query(INSERT_ORDER, [order]);
-    return order;
-  }
-}
+import { APPLY, OrderPlaced, Orders, shopOf } from './orders.js';
+import { JOB, OWN_BATCH_SIZE } from './own-job.js';
 
 @Injectable()
 class Listener {
@@ -85,7 +57,7 @@ class Mail extends Listener {
 }
 
 /** Two batches at once, as with pg-boss. */
-const BATCHES = { batch: { size: 100 }, batchesInFlight: 2 };
+const BATCHES = { batch: { size: OWN_BATCH_SIZE }, batchesInFlight: 2 };
 
 class BatchShipping extends Listener {
   @OnOutboxEvent('shipping', OrderPlaced, BATCHES)
@@ -102,12 +74,12 @@ class BulkShipping extends Listener {
   }
 }
 
-export const startListener: StartShop = (url, _, apply) => start(url, Shipping, apply);
-export const startListenerWithWholePool: StartShop = (url, _, apply) => start(url, Shipping, apply, POOL_SIZE);
-export const startListenerWithoutTransaction: StartShop = (url, effect, apply) =>
-  start(url, effect === 'mail' ? Mail : IdempotentShipping, apply);
-export const startBatchListener: StartShop = (url, _, apply) => start(url, BatchShipping, apply);
-export const startBulkListener: StartShop = (url, _, apply) => start(url, BulkShipping, apply);
+export const startListener: StartShop = (url, apply) => start(url, Shipping, apply);
+export const startListenerWithWholePool: StartShop = (url, apply) => start(url, Shipping, apply, POOL_SIZE);
+export const startListenerWithoutTransaction: StartShop = (url, apply) =>
+  start(url, JOB.effect === 'mail' ? Mail : IdempotentShipping, apply);
+export const startBatchListener: StartShop = (url, apply) => start(url, BatchShipping, apply);
+export const startBulkListener: StartShop = (url, apply) => start(url, BulkShipping, apply);
 
 async function start(url: string, listener: Type, apply: Apply, listenerConcurrency?: number): Promise<Shop> {
   const migrations = [...outboxMigrations(), ...inboxMigrations()];
@@ -121,11 +93,5 @@ async function start(url: string, listener: Type, apply: Apply, listenerConcurre
   })
   class ShopModule {}
 
-  const app = await NestFactory.createApplicationContext(ShopModule, { logger: ['error'] });
-  const [orders, outbox] = [app.get(Orders), app.get(OutboxService)];
-  const eventOf = (order: number): OrderPlaced => Object.assign(new OrderPlaced(), fieldsOf(order));
-  return {
-    place: (order) => orders.place(order),
-    fill: (all) => outbox.transaction(() => outbox.emit(all.map(eventOf))),
-  };
+  return shopOf(await NestFactory.createApplicationContext(ShopModule, { logger: ['error'] }));
 }

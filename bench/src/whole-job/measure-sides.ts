@@ -1,18 +1,22 @@
 import type { BenchDatabase } from '../measure/bench-server.js';
 import { type Child, startProcess } from '../measure/child-process.js';
 import { until } from '../measure/until.js';
+import { withPinnedXmin } from '../sides/pinned-xmin.js';
 import type { Bench } from '../targets/target.js';
-import type { Effect } from './job.js';
+import type { Job } from './job.js';
 import type { Round, RoundResult } from './rounds.js';
-import type { SideName } from './sides.js';
+import { OF_LAST_RELEASE, type SideName, UNORDERED } from './sides.js';
 
-export interface Workload extends Round {
-  readonly effect: Effect;
+export interface Workload extends Round, Job {
   readonly warmUpOrders: number;
   /** How long a proxy holds each response of the database. */
   readonly delayMs?: number;
   /** The sides run each round at the same time instead of in turn, so that they share the machine's noise. */
   readonly isSimultaneous?: boolean;
+  /** During each round, another session holds a snapshot, so that no row version can be removed. */
+  readonly hasOpenTransaction?: boolean;
+  /** Replaces `orders` for each round, and thereby sets their number. */
+  readonly sizes?: readonly number[];
 }
 
 /** A pool closes its connections while the other sides run. These orders reopen them before each round. */
@@ -38,7 +42,7 @@ export async function measureSides(
     await database.query('create table orders (id int primary key)');
     await database.query('create table shipments (id int primary key)');
     return withDelay(database.url, workload.delayMs, async (url) => {
-      const child = startProcess('whole-job', [name, workload.effect, url]);
+      const child = startProcess('whole-job', [name, JSON.stringify(jobOf(name, workload)), url]);
       try {
         await child.next();
         return await measureSides(bench, workload, others, [...running, { name, child, database }]);
@@ -47,6 +51,11 @@ export async function measureSides(
       }
     });
   });
+}
+
+function jobOf(side: SideName, { effect, order, aggregates, load }: Job): Job {
+  const isUnordered = side.endsWith(UNORDERED) || side.endsWith(OF_LAST_RELEASE);
+  return { effect, order: isUnordered ? 'none' : order, aggregates, load };
 }
 
 async function withDelay<T>(url: string, delayMs: number | undefined, work: (url: string) => Promise<T>): Promise<T> {
@@ -61,19 +70,18 @@ async function withDelay<T>(url: string, delayMs: number | undefined, work: (url
   }
 }
 
-async function runRounds(
-  { repeats, progress }: Bench,
-  workload: Workload,
-  sides: readonly Running[],
-): Promise<Results> {
+async function runRounds(bench: Bench, workload: Workload, sides: readonly Running[]): Promise<Results> {
   const results = new Map<SideName, RoundResult[]>(sides.map(({ name }) => [name, []]));
-  const warmUp: Workload = { ...workload, load: workload.load === 'paced' ? 'sustained' : workload.load };
+  const { progress } = bench;
+  const repeats = workload.sizes?.length ?? bench.repeats;
+  const load = workload.load === 'paced' ? 'sustained' : workload.load;
+  const warmUp: Workload = { ...workload, load, weighsHeap: false, hasOpenTransaction: false };
   for (let round = 0; round <= repeats; round += 1) {
     const measure = async (side: Running): Promise<void> => {
-      if (round > 0 && workload.effect === 'insert') await runRound(side, warmUp, LEAD_IN_ORDERS);
+      if (round > 0 && workload.effect !== 'mail') await runRound(side, warmUp, LEAD_IN_ORDERS);
       const result = await (round === 0
         ? runRound(side, warmUp, workload.warmUpOrders)
-        : runRound(side, workload, workload.orders));
+        : runRound(side, workload, workload.sizes?.[round - 1] ?? workload.orders));
       if (workload.load === 'paced') progress.sample(side.name, round, repeats, result.p50Ms, 'ms');
       else progress.sample(side.name, round, repeats, result.perSecond, 'events/s');
       if (round > 0) results.get(side.name)?.push(result);
@@ -87,15 +95,18 @@ async function runRounds(
 
 async function runRound(
   { name, child, database }: Running,
-  { load, effect }: Workload,
+  { load, effect, weighsHeap = false, hasOpenTransaction }: Workload,
   orders: number,
 ): Promise<RoundResult> {
-  child.send({ load, orders } satisfies Round);
-  const result = (await child.next()) as RoundResult; // see processes/whole-job.ts
+  const run = async (): Promise<RoundResult> => {
+    child.send({ load, orders, weighsHeap } satisfies Round);
+    return (await child.next()) as RoundResult; // see processes/whole-job.ts
+  };
+  const result = await (hasOpenTransaction ? withPinnedXmin(database, run) : run());
   const isStored = async (): Promise<boolean> => {
     const [row] = await database.query<{ count: number }>('select count(*)::int from shipments');
     return row?.count === result.applied;
   };
-  if (effect === 'insert') await until(isStored, { failure: `${name} did not store each effect once` });
+  if (effect !== 'mail') await until(isStored, { failure: `${name} did not store each effect once` });
   return result;
 }

@@ -9,52 +9,86 @@ import {
   InboxEvent,
   InboxModule,
   OutboxModule,
+  OutboxService,
 } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { SECRET } from '../end-to-end/settings.js';
 import { startProcess } from '../measure/child-process.js';
 import { runWriters } from '../measure/run-writers.js';
 import { CountingTransport } from '../sides/counting-transport.js';
-import { INSERT_SHIPMENT, type StartShop } from './job.js';
-import { fieldsOf, OrderPlaced } from './listener-shop.js';
+import { type Apply, INSERT_SHIPMENT, type StartShop } from './job.js';
+import { eventOf, fieldsOf, OrderPlaced } from './orders.js';
 import { WRITERS } from './rounds.js';
 
-/** The effect of an order is a method that inserts a row and emits. Nothing dispatches its event. */
-export const startEmitter: StartShop = async (url, _, apply) => {
-  @Injectable()
-  class Shipments {
-    constructor(private readonly dataSource: DataSource) {}
+@Injectable()
+class Shipments {
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly outbox: OutboxService,
+  ) {}
 
-    @EmitsEvent(OrderPlaced, fieldsOf)
-    async create(order: number): Promise<number> {
-      await this.dataSource.query(INSERT_SHIPMENT, [order]);
-      return order;
-    }
+  @EmitsEvent(OrderPlaced, fieldsOf)
+  async create(order: number): Promise<number> {
+    await this.dataSource.query(INSERT_SHIPMENT, [order]);
+    return order;
   }
-  @Module({
-    imports: [
-      TypeOrmModule.forRoot({ type: 'postgres', url }),
-      OutboxModule.forRoot({
-        destinations: { shipping: { transport: new CountingTransport() } },
-        routes: [{ events: [OrderPlaced], to: ['shipping'] }],
-        dispatcher: { enabled: false },
-        migrate: 'auto',
-      }),
-    ],
-    providers: [Shipments],
-  })
-  class EmitterModule {}
 
-  const shipments = (await NestFactory.createApplicationContext(EmitterModule, { logger: ['error'] })).get(Shipments);
-  const place = (order: number): Promise<void> => apply([order], () => shipments.create(order));
-  return {
-    place,
-    fill: (orders) => runWriters({ writers: WRITERS, calls: orders.length }, (index) => place(Number(orders[index]))),
+  createAndEmit(order: number): Promise<void> {
+    return this.createAll([order]);
+  }
+
+  createAll(orders: readonly number[]): Promise<void> {
+    return this.outbox.transaction(async () => {
+      for (const order of orders) {
+        await this.dataSource.query(INSERT_SHIPMENT, [order]);
+        await this.outbox.emit(eventOf(order));
+      }
+    });
+  }
+}
+
+/** Nothing dispatches the events, so the effect of an order is its own transaction. */
+function emitterWith(
+  work: (shipments: Shipments, orders: readonly number[], apply: Apply) => Promise<unknown>,
+): StartShop {
+  return async (url, apply) => {
+    @Module({
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', url }),
+        OutboxModule.forRoot({
+          destinations: { shipping: { transport: new CountingTransport() } },
+          routes: [{ events: [OrderPlaced], to: ['shipping'] }],
+          dispatcher: { enabled: false },
+          migrate: 'auto',
+        }),
+      ],
+      providers: [Shipments],
+    })
+    class EmitterModule {}
+
+    const shipments = (await NestFactory.createApplicationContext(EmitterModule, { logger: ['error'] })).get(Shipments);
+    const fill = (orders: readonly number[]): Promise<unknown> => work(shipments, orders, apply);
+    return { place: (order) => fill([order]), fill, onlyEmits: true };
   };
-};
+}
+
+function writersOf(method: 'create' | 'createAndEmit'): StartShop {
+  return emitterWith((shipments, orders, apply) =>
+    runWriters({ writers: WRITERS, calls: orders.length }, (index) => {
+      const order = Number(orders[index]);
+      return apply([order], () => shipments[method](order));
+    }),
+  );
+}
+
+export const startDecoratedEmitter: StartShop = writersOf('create');
+export const startEmitter: StartShop = writersOf('createAndEmit');
+export const startEmitLoop: StartShop = emitterWith((shipments, orders, apply) =>
+  apply(orders, () => shipments.createAll(orders)),
+);
 
 /** An inbox route on Express. Another process signs and sends the requests. */
-export const startInboxRoute: StartShop = async (url, _, apply) => {
+export const startInboxRoute: StartShop = async (url, apply) => {
   @Controller()
   class ShippingController {
     constructor(private readonly dataSource: DataSource) {}

@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { percentile } from '../measure/statistics.js';
 import { until } from '../measure/until.js';
 import { type Cost, CostMeter } from './cost-meter.js';
-import type { Apply, Shop } from './job.js';
+import { type Apply, aggregateIn, callVaryingService, type Job, type Shop } from './job.js';
+import { OrderCheck } from './order-check.js';
 
 export const WRITERS = 8;
 /** Writers wait while this many orders have no effect yet, so that the rate is one that can be sustained. */
@@ -11,8 +12,10 @@ export const MAX_LAG = 500;
 export const PACED_PER_SECOND = 100;
 
 export interface Round {
-  readonly load: 'sustained' | 'backlog' | 'paced';
+  readonly load: Job['load'];
   readonly orders: number;
+  /** Measures `heapMb` when half of the effects are applied. */
+  readonly weighsHeap?: boolean;
 }
 
 /** The cost is that of one order. For a backlog, neither the rate nor the cost includes storing the events. */
@@ -23,6 +26,8 @@ export interface RoundResult extends Cost {
   readonly p99Ms: number;
   /** The median duration of an order's transaction. Not for a backlog. */
   readonly placeMs: number;
+  /** What the heap holds after a garbage collection, whose time is not counted. */
+  readonly heapMb: number;
   /** Effects since the start of the process. */
   readonly applied: number;
 }
@@ -37,23 +42,39 @@ export class Rounds {
   private applied = 0;
   private startedAt: number | undefined;
   private lastEffectAt = 0;
+  private check: OrderCheck | undefined;
+  private isWarmingUp = false;
+  private weighAt = Number.POSITIVE_INFINITY;
+  private heapMb = 0;
+
+  constructor(private readonly job: Job) {}
 
   readonly apply: Apply = async (orders, effect) => {
     this.startedAt ??= this.startMeasuring();
+    this.check?.startEffect(orders);
+    if (this.job.effect === 'varied' && !this.isWarmingUp) await callVaryingService(Number(orders[0]));
     await effect();
+    this.check?.endEffect(orders);
     this.lastEffectAt = performance.now();
     for (const order of orders) this.appliedAt[order] = this.lastEffectAt;
     this.applied += orders.length;
+    if (this.applied >= this.weighAt) this.weighHeap();
     this.progress.emit('applied');
   };
 
-  async run(shop: Shop, { load, orders: count }: Round): Promise<RoundResult> {
+  async run(shop: Shop, { load, orders: count, weighsHeap }: Round): Promise<RoundResult> {
+    await shop.tidy?.();
+    const { order, aggregates } = this.job;
+    if (order !== 'none' && !shop.onlyEmits) this.check = new OrderCheck((one) => aggregateIn(aggregates, one));
+    this.isWarmingUp = load !== this.job.load;
+    if (weighsHeap) this.weighAt = this.applied + count / 2;
     const orders = Array.from({ length: count }, (_, index) => this.applied + index);
     const total = this.applied + count;
     this.startedAt = load === 'backlog' ? undefined : this.startMeasuring();
-    if (load === 'backlog') await shop.fill(orders);
+    if (load === 'backlog') await this.fill(shop, orders);
     else await (load === 'paced' ? this.placePaced(shop, orders) : this.placeSustained(shop, orders));
     await until(() => this.applied >= total, { failure: 'not every effect was applied', withinMs: 150_000 });
+    if (this.check?.problem !== undefined) throw new Error(`${this.check.problem}, so the measurement is void`);
 
     const cost = this.cost.perEvent(count);
     const durationsUntil = (ends: readonly number[]): number[] =>
@@ -65,6 +86,7 @@ export class Rounds {
       p99Ms: percentile(waits, 0.99),
       placeMs: percentile(durationsUntil(this.committedAt), 0.5),
       ...cost,
+      heapMb: this.heapMb,
       applied: this.applied,
     };
   }
@@ -72,6 +94,24 @@ export class Rounds {
   private startMeasuring(): number {
     this.cost.reset();
     return performance.now();
+  }
+
+  private weighHeap(): void {
+    this.weighAt = Number.POSITIVE_INFINITY;
+    const before = performance.now();
+    this.cost.leaveOut(() => global.gc?.());
+    this.heapMb = process.memoryUsage().heapUsed / 1e6;
+    const tookMs = performance.now() - before;
+    this.startedAt = (this.startedAt ?? 0) + tookMs;
+    this.lastEffectAt += tookMs;
+  }
+
+  private fill(shop: Shop, orders: readonly number[]): Promise<unknown> {
+    for (const order of orders) {
+      this.check?.begin(order);
+      this.check?.stored(order);
+    }
+    return shop.fill(orders);
   }
 
   private async placeSustained(shop: Shop, orders: readonly number[]): Promise<void> {
@@ -92,7 +132,9 @@ export class Rounds {
 
   private async place(shop: Shop, order: number): Promise<void> {
     this.placedAt[order] = performance.now();
+    this.check?.begin(order);
     await shop.place(order);
+    this.check?.stored(order);
     this.committedAt[order] = performance.now();
   }
 }

@@ -5,7 +5,11 @@ export type ShopName =
   | 'listener, no transaction'
   | 'batch listener'
   | 'batch listener, one statement'
-  | 'emit'
+  | '@EmitsEvent'
+  | 'emit()'
+  | 'loop of emits'
+  | 'HTTP'
+  | 'NATS'
   | 'inbox route'
   | 'graphile-worker'
   | 'graphile-worker with an inbox'
@@ -13,7 +17,10 @@ export type ShopName =
   | 'pg-boss, one statement'
   | 'hand-written';
 
-/** After the name of a side that uses the library, this selects the last release. */
+/** After the name of a side that uses the library, this selects the last release, with `ordered: false`. */
 export const OF_LAST_RELEASE = ', last release';
 
-export type SideName = ShopName | `${ShopName}${typeof OF_LAST_RELEASE}`;
+/** This suffix selects `ordered: false`. */
+export const UNORDERED = ', unordered';
+
+export type SideName = `${ShopName}${'' | typeof OF_LAST_RELEASE | typeof UNORDERED}`;
