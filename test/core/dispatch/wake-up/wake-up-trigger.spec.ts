@@ -29,8 +29,8 @@ insert into outbox_delivery (event_id, destination, payload_bytes)
 select id, 'memory', octet_length(payload::text) from event`;
 const INSERT_DELIVERIES = `insert into outbox_delivery (event_id, destination, payload_bytes)
 select gen_random_uuid(), destination, 1 from unnest($1::text[]) as destination`;
-const TRIGGERS = `select tgname from pg_trigger where not tgisinternal and tgname !~ 'resume|remove|place|may_lead'
-  union all select proname from pg_proc where proname !~ 'resume|remove|place|may_lead' and pronamespace not in ('pg_catalog'::regnamespace, 'information_schema'::regnamespace)`;
+const TRIGGERS = `select tgname from pg_trigger where not tgisinternal and tgname !~ 'resume|remove|place|may_lead|recount'
+  union all select proname from pg_proc where proname !~ 'resume|remove|place|may_lead|recount' and pronamespace not in ('pg_catalog'::regnamespace, 'information_schema'::regnamespace)`;
 
 describe('the trigger for writers outside the library', () => {
   let database: TestDatabase;

@@ -281,7 +281,7 @@ function emitInOrder<T>(scope: Scope, what: string, store: (client: EmitClient) 
   const onCommit = (callback: () => void): void => transaction.onOutcome(savepoint, { onCommit: callback });
   return () =>
     transaction.orderEmit((waitForEarlierEmits) =>
-      admitWrite(runner, what, () => store({ query, runner, onCommit, waitForEarlierEmits })),
+      admitWrite(runner, what, () => store({ query, transaction, runner, onCommit, waitForEarlierEmits })),
     );
 }
 

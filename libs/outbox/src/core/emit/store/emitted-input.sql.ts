@@ -9,9 +9,9 @@ export const IS_SAME_TRANSACTION = '($2::xid8 is null or pg_current_xact_id_if_a
  * `coalesce` restores a JSON null payload, which `json_to_recordset` turns into SQL null.
  */
 const EMITTED = `select place, id, aggregatetype, aggregateid, type, coalesce(payload, 'null') as payload, headers, version,
-    ordering_key, adds, behind, payload_bytes, destinations, ordered_for, is_private
+    ordering_key, adds, counter, behind, payload_bytes, destinations, ordered_for, is_private
   from json_to_recordset($1::json) as t(place int, id uuid, aggregatetype text, aggregateid text, type text, payload jsonb,
-    headers jsonb, version int, ordering_key bigint, adds int, behind int, payload_bytes int, destinations text[], ordered_for text[],
+    headers jsonb, version int, ordering_key bigint, adds int, counter tid, behind int, payload_bytes int, destinations text[], ordered_for text[],
     is_private boolean)
   where ${IS_SAME_TRANSACTION}`;
 

@@ -96,6 +96,9 @@ select stores::int as stored, takeover, pg_backend_pid() as backend_pid from rel
  * (`settled`): a writer that waited here through a switch would queue its event at once, and the relay would queue the
  * preceding event, of a writer that began later, behind it.
  *
+ * `counters` has the row address of each counter, by the place of the event with `adds`. A later statement of the transaction
+ * passes it as `counter`, and so updates the row directly. After a rollback to a savepoint, that finds nothing.
+ *
  * Stores nothing if the takeover is `events`.
  */
 export function insertNumberedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
@@ -106,17 +109,23 @@ export function insertNumberedEventsSql(names: OutboxNames, emitted = ALL_EMITTE
     ordering_key: orderingKeyAt('n', 'd.destination', 'n.ordering_key'),
     payload_bytes: 'n.payload_bytes',
   });
-  return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, counted as materialized (
+  return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, recounted as materialized (
+  select i.place, i.aggregatetype, i.aggregateid, r.counted as sequence, r.counter
+  from input i, ${names.schema}.${names.index('delivery', 'recount')}(i.counter, i.aggregatetype, i.aggregateid, i.adds) r
+  where i.counter is not null
+), upserted as (
   insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, i.adds
-  from input i where i.adds is not null
+  from input i where i.adds is not null and (i.counter is null or i.place not in (select place from recounted))
   order by i.aggregatetype, i.aggregateid
   on conflict (aggregatetype, aggregateid) do update set sequence = a.sequence + excluded.sequence
-  returning a.aggregatetype, a.aggregateid, a.sequence
+  returning a.aggregatetype, a.aggregateid, a.sequence, a.ctid as counter
+), counted as materialized (
+  select * from upserted union all select aggregatetype, aggregateid, sequence, counter from recounted
 ), settled as materialized (
   ${selectTakeover(names)} where (select count(*) from counted) >= 0
 ), numbered as materialized (
-  select i.*, c.sequence - i.behind as sequence
+  select i.*, c.sequence - i.behind as sequence, c.counter as new_counter
   from input i
   left join counted c on i.ordering_key is not null and c.aggregatetype = i.aggregatetype and c.aggregateid = i.aggregateid
   order by i.place
@@ -132,7 +141,9 @@ export function insertNumberedEventsSql(names: OutboxNames, emitted = ALL_EMITTE
   where not ${isRelayed}
   order by n.place
 )
-${SELECT_RESULT}${emitted.columns} from input`;
+${SELECT_RESULT}${emitted.columns},
+  (select json_object_agg(place, new_counter)::text from numbered where adds is not null) as counters
+from input`;
 }
 
 /**

@@ -19,6 +19,9 @@ type Statements = Readonly<Record<'unnumbered' | 'numbered', ApplicationStatemen
 
 type Values = (transactionId: string | null) => unknown[];
 
+/** By aggregate: the row address of a counter that the transaction has updated. */
+type Counters = Map<string, string>;
+
 interface Insert {
   readonly statement: ApplicationStatement;
   /** Default: the parameters of emitted-input.sql.ts. */
@@ -31,6 +34,7 @@ export class PostgresEventStore implements EventStore {
   private readonly deduplicating: Statements;
   private readonly single: ApplicationStatement;
   private readonly scheduling: ApplicationStatement;
+  private readonly countersByTransaction = new WeakMap<object, Counters>();
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
   constructor(
@@ -55,13 +59,18 @@ export class PostgresEventStore implements EventStore {
     options: StoreOptions = {},
   ): Promise<StoredEvents> {
     if (events.length === 0) return { areQueued: false };
+    const { transaction = client } = client;
+    const counters = this.countersByTransaction.get(transaction);
     let rowsJson: string | undefined;
     const list: Values = (transactionId) => {
-      rowsJson ??= toEventRows(events);
+      rowsJson ??= toEventRows(events, counters);
       return [rowsJson, transactionId, ...valuesOf(options)];
     };
     const { statement, values = list } = this.insertFor(events, options);
     const row = await queryRow(client, statement, values);
+    if (typeof row.counters === 'string') {
+      this.countersByTransaction.set(transaction, addCounters(counters ?? new Map(), events, JSON.parse(row.counters)));
+    }
     const stored = outcomeOf(row, events.length);
     if (stored !== undefined) return stored;
     return takeoverOf(row) === 'events' && events.some(isNumbered) ? this.refuseOrdered(client) : throwEnded();
@@ -111,6 +120,14 @@ async function queryRow(
   return rows[0] ?? {};
 }
 
+function addCounters(counters: Counters, events: readonly StorableEvent[], byPlace: Record<number, string>): Counters {
+  for (const [place, event] of events.entries()) {
+    const address = byPlace[place];
+    if (address !== undefined) counters.set(aggregateOf(event), address);
+  }
+  return counters;
+}
+
 function valuesOfOne(event: StorableEvent, transactionId: string | null): unknown[] {
   const { id, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes } = event;
   const content = [aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes];
@@ -156,7 +173,7 @@ function throwEnded(): never {
  * Serializes the events as parameter $1 of insert-events.sql.ts, without parsing payload and headers again. The counter
  * increments of numbered events are computed here, which is cheaper than in SQL.
  */
-export function toEventRows(events: readonly StorableEvent[]): string {
+export function toEventRows(events: readonly StorableEvent[], counters?: Counters): string {
   const totals = new Map<string, number>();
   for (const event of events) {
     if (event.orderingKey !== undefined) totals.set(aggregateOf(event), (totals.get(aggregateOf(event)) ?? 0) + 1);
@@ -169,7 +186,9 @@ export function toEventRows(events: readonly StorableEvent[]): string {
     const number = (seen.get(aggregate) ?? 0) + 1;
     seen.set(aggregate, number);
     const behind = total - number;
-    return rowOf(event, place, `,"behind":${behind}${behind === 0 ? `,"adds":${total}` : ''}`);
+    const counting =
+      behind === 0 ? `,"adds":${total},"counter":${JSON.stringify(counters?.get(aggregate) ?? null)}` : '';
+    return rowOf(event, place, `,"behind":${behind}${counting}`);
   });
   return `[${rows.join(',')}]`;
 }

@@ -24,6 +24,7 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
   const { delivery, destination, event, scheduled, schema } = names;
   const place = `${schema}.${names.index('delivery', 'place')}()`;
   const mayLead = `${schema}.${names.index('delivery', 'may_lead')}(text, bigint, bigint)`;
+  const recount = `${schema}.${names.index('delivery', 'recount')}(tid, text, text, int)`;
   return {
     version: 8,
     name: 'order-by-default',
@@ -46,6 +47,10 @@ when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= no
       `do ${literal(`begin execute ${giveToTableOwner(names, place)}; exception when insufficient_privilege then null; end`)}`,
       `create or replace function ${mayLead} returns boolean language plpgsql as ${literal(mayLeadBody(names))}`,
       `grant execute on function ${mayLead} to public`,
+      // A plan that was made for a small table would read every version of the row.
+      `create or replace function ${recount} returns table (counted bigint, counter tid) language plpgsql strict rows 1
+set enable_seqscan = off set jit = off as ${literal(recountBody(names))}`,
+      `grant execute on function ${recount} to public`,
       revokeSql(relationsOf(names), ['anon']),
       stopSamplingSql([
         event,
@@ -59,6 +64,7 @@ when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= no
       ]),
     ],
     down: [
+      `drop function ${recount}`,
       `drop function ${mayLead}`,
       `drop function ${place} cascade`,
       `alter table ${destination} drop column missed_types, drop column expected_since`,
@@ -127,5 +133,16 @@ function mayLeadBody(names: OutboxNames): string {
   return (select k.id < $3 or k.lease_until >= now() ${ofAggregate(names, '$1', '$2')}
       and (k.id < $3 or k.lease_until >= now() or (k.is_checked and k.lease_version = 0))
     order by k.ordering_key, k.id limit 1) is not true;
+end`;
+}
+
+/**
+ * Adds $4 to the counter of aggregate $2, $3 if its current row version is at $1, and otherwise returns no row. The primary
+ * key leads through every version that the transaction has written, so a loop of emits would take quadratic time.
+ */
+function recountBody({ aggregate }: OutboxNames): string {
+  return `begin
+  return query update ${aggregate} a set sequence = a.sequence + $4
+    where a.ctid = $1 and (a.aggregatetype = $2 and a.aggregateid = $3) is true returning a.sequence, a.ctid;
 end`;
 }

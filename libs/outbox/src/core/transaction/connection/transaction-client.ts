@@ -26,6 +26,8 @@ import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrapp
 
 /** Sends the library's own statements in one specific transaction, and never in a later one on the same connection. */
 export interface TransactionClient {
+  /** The same object for all clients of one transaction, if there can be several. */
+  readonly transaction?: object;
   /**
    * Runs a statement in that transaction, or does nothing and fails: with TransactionEndedError when it is over, with
    * TransactionNotCommittedError when an earlier statement failed, so that it cannot commit any more.
