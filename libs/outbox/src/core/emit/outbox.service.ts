@@ -293,7 +293,13 @@ export class OutboxService {
     for (const destination of new Set(areQueued ? events.flatMap((event) => event.destinations) : [])) {
       client.onCommit(this.wakeUpFor(destination));
     }
-    client.onCommit(() => this.telemetry.emitted(events.map(({ type }) => type)));
+    // A closure would keep the events in memory until the commit.
+    client.onCommit(
+      this.telemetry.emitted.bind(
+        this.telemetry,
+        events.map(({ type }) => type),
+      ),
+    );
     return events.map((event) => event.id);
   }
 
