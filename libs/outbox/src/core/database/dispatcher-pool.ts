@@ -1,3 +1,4 @@
+import type { Writable } from 'node:stream';
 import type { DataSource } from 'typeorm';
 import { detectPooler, type PostgresConnection } from '../support/detect-pooler.js';
 import { ConfigurationError } from '../support/errors.js';
@@ -13,6 +14,7 @@ import type { SqlClient, SqlRow, SqlSteps, Step, StepResult, TextRow } from './s
 export interface StepClient {
   /** True where statements are sent without waiting for the previous result (node-postgres 8.23). */
   readonly pipeline?: boolean;
+  readonly connection?: { readonly stream?: Partial<Writable> };
   query(config: string | StepQuery): Promise<DriverResult>;
 }
 
@@ -89,9 +91,19 @@ set local idle_in_transaction_session_timeout = ${Math.min(leaseMs, LONGEST_IDLE
     await client.query('commit');
     return results;
   }
-  const begun = client.query(begin);
-  const results = sends.map((send) => send());
-  await allOf([begun, ...results, client.query('commit')]);
+  // One write to the socket costs as much as each of them would.
+  const stream = client.connection?.stream;
+  stream?.cork?.();
+  let results: Promise<Result>[];
+  let all: Promise<unknown>[];
+  try {
+    const begun = client.query(begin);
+    results = sends.map((send) => send());
+    all = [begun, ...results, client.query('commit')];
+  } finally {
+    stream?.uncork?.();
+  }
+  await allOf(all);
   return Promise.all(results);
 }
 
