@@ -5,7 +5,7 @@ import type { ClaimCapacity, PlannedClaim } from './claim/claim-planner.js';
 import { AT_ONCE, ClaimState, type NextClaim, RESUME } from './claim/claim-state.js';
 import { chainsOf, type HeldClaim, LeaseKeeper } from './claim/held-claim.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
-import { type Group, OutcomeWriter, reportReaped } from './finalize/outcome-writer.js';
+import { type Group, NO_OUTCOMES, OutcomeWriter, reportReaped } from './finalize/outcome-writer.js';
 import type { Published } from './finalize/settle-outcomes.js';
 import { publishChains, releaseChains } from './publish/publish-chains.js';
 import { type Job, PublishWindow } from './publish/publish-window.js';
@@ -194,7 +194,7 @@ export class DispatchRun {
       if (published.slotFreed !== undefined) this.spawn(this.waitForSlot.bind(this, published.slotFreed));
       if (this.parts.destination.rateLimit && !job.claim.visit.isProbe) await this.refundRate(results);
     } finally {
-      this.writer.add(job.claim, results ?? releaseChains(job.chains));
+      this.writer.add(job.claim, results ?? releaseChains(job.chains), job.chains);
       this.window.finish(job);
     }
   }
@@ -251,6 +251,7 @@ export class DispatchRun {
       openings,
       hasFollowers: chains.length < claim.deliveries.length,
       finished: [],
+      ...NO_OUTCOMES,
       state: 'open',
     };
     this.writer.hold(held);
@@ -296,9 +297,8 @@ export class DispatchRun {
   }
 }
 
-function freesWork({ claim, outcomes, results }: Group): boolean {
-  const isOrdered = results.some(({ delivery }) => delivery.orderingKey !== undefined);
-  return claim.isProbe || isOrdered || outcomes.delivered.length < results.length;
+function freesWork({ claim, outcomes, results, endsChain }: Group): boolean {
+  return claim.isProbe || endsChain || outcomes.delivered.length < results.length;
 }
 
 function endsIsolation({ results }: Group): boolean {

@@ -46,7 +46,10 @@ due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.
     and (select admits and not needs_order from gate) and (d.lease_until is null or d.lease_until < now())
     and (:mayTakeSuspect or not (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
-    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting
+    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting and (d.ordering_key <> all (:runningKeys) or (select true from "public"."outbox_delivery" d
+  where d.destination = :destination and d.available_at <= now() and d.available_at >= coalesce('epoch'::timestamptz + :fromUs * interval '1 microsecond', '-infinity')
+    and (d.lease_until is null or d.lease_until < now()) and d.status = 0 and d.ordering_key is not null and not d.is_waiting
+  order by d.available_at, d.id offset :batchSize limit 1) is not null)
   order by d.available_at, d.id
   limit least(:batchSize, :maxChains) for update skip locked),
 seen as materialized (select u.*, true as is_head, 0::bigint as behind from due_unordered u
@@ -82,7 +85,7 @@ followers as (select f.id, h.ordering_key, f.payload_bytes, 'infinity'::timestam
     where k.destination = :destination and k.ordering_key >= h.ordering_key and k.ordering_key <= h.ordering_key
       and k.lane is not null and (k.status = 0 or k.holds_key) and k.id > h.id
       order by k.ordering_key, k.id
-      limit (select greatest(h.behind, (followers + chains - 1) / chains) from follower_room)) next
+      limit (select greatest(h.behind, least(:followersPerChain, (followers + chains - 1) / chains)) from follower_room)) next
   ) f
   where ordering_key is not null and not is_suspect and not is_spent and f.is_unbroken
   order by f.id limit (select followers from follower_room)),

@@ -19,7 +19,10 @@ const LONGEST_SWEEP_MS = 1000;
 const SKIP_AHEAD_EVERY_MS = 1000;
 
 /** How much one claim may take. Without a bound, `batchSize` applies. */
-export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | 'mayNarrow'>;
+export type ClaimCapacity = Pick<
+  WindowRequest,
+  'maxChains' | 'maxFollowers' | 'followersPerChain' | 'runningKeys' | 'mayNarrow'
+>;
 
 export interface PlannedClaim {
   readonly request: WindowRequest;
@@ -161,8 +164,8 @@ export class ClaimPlanner {
   }
 
   /** Called before outcomes are written. Forces a full scan if they can free deliveries that LowWater would skip. */
-  finalizing(outcomes: Finalization, { hasFollowers }: { readonly hasFollowers: boolean }): void {
-    if (hasFollowers || outcomes.released.length > 0) this.lowWater.reset();
+  finalizing(outcomes: Finalization, { endsLongChain }: { readonly endsLongChain: boolean }): void {
+    if (endsLongChain || outcomes.released.length > 0) this.lowWater.reset();
   }
 
   /** Called when this process no longer holds the deliveries. Plans the claims and sweeps for their retries. */

@@ -16,6 +16,12 @@ export interface HeldClaim {
   readonly hasFollowers: boolean;
   /** Outcomes that wait to be written, in the order of each aggregate. */
   readonly finished: Published[];
+  /** Monotonic time by which `finished` is written; infinite if it is empty. */
+  writeAt: number;
+  /** Whether `finished` has an outcome after which an aggregate has nothing left to publish here. */
+  endsChain: boolean;
+  /** Whether each outcome in `finished` has a follower that is still to be published, and may wait for it. */
+  isMidChain: boolean;
   /** Allows one write at a time, so no follower is recorded before its head. `abandoned` ends all writing. */
   state: 'open' | 'writing' | 'abandoned';
 }
@@ -33,6 +39,11 @@ export function chainsOf({ deliveries }: Claim): Chain[] {
     if (delivery.orderingKey !== undefined) byKey.set(delivery.orderingKey, chain);
   }
   return chains;
+}
+
+/** The ordering keys of the chains that have deliveries left. */
+export function keysOf(chains: readonly Chain[]): string[] {
+  return chains.flatMap(([head]) => head?.orderingKey ?? []);
 }
 
 /** The abort reason of publishes whose lease was lost. */

@@ -2,7 +2,7 @@ import { isListener } from '../../config/resolve-destination.js';
 import { isRejectedData } from '../../database/sql-state.js';
 import { DeliveryError } from '../../support/errors.js';
 import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
-import type { HeldClaim } from '../claim/held-claim.js';
+import { type Chain, type HeldClaim, keysOf } from '../claim/held-claim.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';
 import type { RunParts } from '../run-parts.js';
@@ -15,6 +15,7 @@ import {
   type Finalization,
   type WindowRequest,
 } from '../store/delivery-store.js';
+import { gapMs } from '../wake-up/wake-up.js';
 import { deliveryReport, failureReport, type Published, settleOutcomes } from './settle-outcomes.js';
 
 /** How long an outcome waits for others, to be written with them. */
@@ -24,10 +25,14 @@ const LONG_LINGER_MS = 100;
 const RETRY_BASE_MS = 50;
 const RETRY_CAP_MS = 2000;
 
+export const NO_OUTCOMES = { writeAt: Number.POSITIVE_INFINITY, endsChain: false, isMidChain: true } as const;
+
 /** The outcomes of one claim that are written together. */
 export interface Group extends ClaimOutcomes {
   readonly held: HeldClaim;
   readonly results: readonly Published[];
+  /** Whether the write lets a claim take an aggregate's next deliveries. */
+  readonly endsChain: boolean;
 }
 
 /** The deliveries of a group whose outcome was not stored, by id. */
@@ -43,12 +48,12 @@ interface Unstored {
  * first, they are sent again after the lease, with the same event ids.
  */
 export class OutcomeWriter {
-  /** Monotonic time by which the waiting outcomes are written; infinite if there are none. */
-  flushAt = Number.POSITIVE_INFINITY;
   private readonly claims = new Set<HeldClaim>();
   private unwritten = 0;
   private writes = 0;
   private retries = 0;
+  /** Monotonic time of the last round trip. */
+  private collectedAt = 0;
 
   constructor(
     private readonly parts: RunParts,
@@ -59,11 +64,21 @@ export class OutcomeWriter {
     return this.claims.size === 0;
   }
 
+  /** Monotonic time of the next write; infinite if no outcome waits. */
+  get flushAt(): number {
+    let earliest = Number.POSITIVE_INFINITY;
+    for (const { writeAt } of this.claims) earliest = Math.min(earliest, writeAt);
+    return earliest;
+  }
+
   /** Whether waiting for more outcomes would gain little: time is up, a claim is complete, or there is a full batch. */
   get shouldFlush(): boolean {
     if (this.unwritten === 0) return false;
     if (this.flushAt <= monotonicMs()) return true;
-    for (const { finished, lease } of this.claims) if (finished.length === lease.claim.deliveries.length) return true;
+    const complete = [...this.claims].filter(
+      ({ finished, lease }) => finished.length === lease.claim.deliveries.length,
+    );
+    if (complete.length === this.claims.size || complete.some(({ endsChain }) => !endsChain)) return true;
     return this.unwritten >= this.parts.destination.batchSize;
   }
 
@@ -80,10 +95,18 @@ export class OutcomeWriter {
     this.parts.memory.add(this.parts.destination, 'held', bytesOf(claim.lease.claim.deliveries));
   }
 
-  add(claim: HeldClaim, results: readonly Published[]): void {
-    const lingerMs = results.every((result) => this.mayWaitLong(claim, result)) ? LONG_LINGER_MS : LINGER_MS;
-    const dueAt = monotonicMs() + lingerMs;
-    if (this.unwritten === 0 || dueAt < this.flushAt) this.flushAt = dueAt;
+  /** @param rest the chains of the results, with the deliveries that are still to be published. */
+  add(claim: HeldClaim, results: readonly Published[], rest: readonly Chain[] = []): void {
+    if (results.length === 0) return;
+    const running = new Set<string | undefined>(keysOf(rest));
+    const keys = results.map(({ delivery }) => delivery.orderingKey);
+    const endsChain = keys.some((key) => key !== undefined && !running.has(key));
+    const waitsLong = results.every((result) => this.mayWaitLong(claim, result));
+    claim.writeAt = Math.min(claim.writeAt, monotonicMs() + (waitsLong ? LONG_LINGER_MS : LINGER_MS));
+    // The aggregate's next event may wait for this write, which is followed by a claim. So it is paced like a wake-up.
+    if (endsChain) claim.writeAt = Math.min(claim.writeAt, this.collectedAt + gapMs(1, this.parts.planner.claimMs));
+    claim.endsChain ||= endsChain;
+    claim.isMidChain &&= waitsLong && !endsChain && !keys.includes(undefined);
     claim.finished.push(...results);
     this.unwritten += results.length;
   }
@@ -91,23 +114,32 @@ export class OutcomeWriter {
   /** Takes the outcomes that can be written now. They must be passed to `write`. */
   collect(): Group[] {
     const groups: Group[] = [];
-    const canWrite = this.unwritten > 0 && this.writes < this.parts.destination.batchesInFlight;
-    for (const held of canWrite ? this.claims : []) {
-      if (held.finished.length === 0 || held.state === 'writing' || !held.lease.suspend()) continue;
+    const canWrite = this.writes < this.parts.destination.batchesInFlight;
+    const now = monotonicMs();
+    this.collectedAt = now;
+    const takesAll = this.unwritten >= this.parts.destination.batchSize;
+    for (const held of this.claims) {
+      // A chain that is written in parts costs a statement and an update of its next delivery for each part.
+      const isWanted = held.finished.length > 0 && (takesAll || !held.isMidChain || held.writeAt <= now);
+      if (!isWanted || !canWrite || held.state === 'writing' || !held.lease.suspend()) {
+        if (held.writeAt <= now) held.writeAt = now + LINGER_MS;
+        continue;
+      }
+      const { endsChain } = held;
       const results = held.finished.splice(0);
+      Object.assign(held, NO_OUTCOMES);
       this.unwritten -= results.length;
-      const group = { held, results, claim: held.lease.claim, outcomes: settleOutcomes(results, this.parts) };
+      const outcomes = settleOutcomes(results, this.parts);
+      const group = { held, results, endsChain, claim: held.lease.claim, outcomes };
       if (held.state === 'abandoned') {
         this.close(group, { missed: deliveryIdsOf(group.outcomes) });
         continue;
       }
       held.state = 'writing';
-      this.parts.planner.finalizing(group.outcomes, held);
+      this.parts.planner.finalizing(outcomes, { endsLongChain: endsChain && held.hasFollowers });
       groups.push(group);
     }
     if (groups.length > 0) this.writes += 1;
-    if (this.unwritten === 0) this.flushAt = Number.POSITIVE_INFINITY;
-    else if (this.flushAt <= monotonicMs()) this.flushAt = monotonicMs() + LINGER_MS;
     return groups;
   }
 
@@ -127,13 +159,13 @@ export class OutcomeWriter {
   }
 
   /**
-   * True if no other delivery or hook waits for the outcome, and losing it in a crash is harmless: the event has an
+   * True if no probe, suspect or hook waits for the outcome, and losing it in a crash is harmless: the event has an
    * attempt left, which the inbox recognizes as a duplicate.
    */
   private mayWaitLong({ visit }: HeldClaim, { delivery, outcome }: Published): boolean {
     const { destination, hooks } = this.parts;
     if (!destination.recordsInInbox || outcome.kind !== 'delivered' || hooks?.onDelivered !== undefined) return false;
-    const holdsUpOthers = delivery.orderingKey !== undefined || visit.isProbe || Boolean(delivery.expiries);
+    const holdsUpOthers = visit.isProbe || Boolean(delivery.expiries);
     return !holdsUpOthers && delivery.attempts < destination.maxAttempts;
   }
 

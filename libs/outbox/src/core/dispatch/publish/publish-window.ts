@@ -1,7 +1,7 @@
 import { capabilitiesOf, type ResolvedDestination } from '../../config/resolve-destination.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { ClaimCapacity } from '../claim/claim-planner.js';
-import type { Chain, HeldClaim } from '../claim/held-claim.js';
+import { type Chain, type HeldClaim, keysOf } from '../claim/held-claim.js';
 
 /**
  * The window claims ahead what it expects to start soon, so that a backlog is taken in large claims. That time grows with
@@ -97,7 +97,12 @@ export class PublishWindow {
     const spare = batchSize * batchesInFlight - this.followers - reservedOf('maxFollowers');
     const startsLater = !(this.takesBatches && capabilitiesOf(this.destination).keepsOrderPerKey);
     const maxFollowers = rateLimit && startsLater ? 0 : Math.max(0, Math.min(batchSize, spare));
-    const room = { maxChains, maxFollowers, mayNarrow: !startsLater };
+    const runningKeys = [...this.running, ...this.waiting].flatMap(({ chains }) => keysOf(chains));
+    // Without a share, a few chains would take the whole budget, and the others would need a claim for each event.
+    const followersPerChain = startsLater
+      ? Math.ceil((batchSize * batchesInFlight) / (runningKeys.length + 1))
+      : undefined;
+    const room = { maxChains, maxFollowers, followersPerChain, runningKeys, mayNarrow: !startsLater };
     reserved.add(room);
     return room;
   }

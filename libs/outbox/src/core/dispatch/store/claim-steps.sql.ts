@@ -1,5 +1,5 @@
 import { inMs, milliseconds, PENDING } from '../../database/fragments.sql.js';
-import { namedParameters } from '../../database/sql.js';
+import { bigints, namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
 import type { WindowRequest } from './delivery-store.js';
@@ -20,6 +20,8 @@ const PARAMETERS = namedParameters({
   spacingMs: 'float8',
   burstMs: 'float8',
   defersBlame: 'boolean',
+  followersPerChain: 'int',
+  runningKeys: 'bigint[]',
 });
 
 /** The placeholders of the claim. WindowRequest explains them. */
@@ -40,6 +42,8 @@ export function claimValues(request: WindowRequest, commit: { readonly isAlone: 
     spacingMs: request.rate?.spacingMs,
     burstMs: request.rate?.burstMs,
     defersBlame: request.defersBlame === true,
+    followersPerChain: request.followersPerChain,
+    runningKeys: bigints(request.runningKeys ?? []),
   });
 }
 
@@ -130,9 +134,13 @@ export function dueUnordered(names: OutboxNames): string {
   return lockOldest(names, IS_UNORDERED);
 }
 
-/** Locks the oldest due ordered deliveries. */
+/**
+ * Locks the oldest due ordered deliveries. It passes over those of `runningKeys` while the queue is short. In a long one,
+ * they must be seen, so that they are set aside.
+ */
 export function dueOrdered(names: OutboxNames): string {
-  return lockOldest(names, IS_READY);
+  const isLong = `(select true ${oldestDue(names, `${IS_FREE} and ${IS_READY}`)} offset ${p.batchSize} limit 1) is not null`;
+  return lockOldest(names, `${IS_READY} and (d.ordering_key <> all (${p.runningKeys}) or ${isLong})`);
 }
 
 function lockOldest(names: OutboxNames, kind: string): string {
@@ -190,7 +198,7 @@ export function followers(names: OutboxNames, variant: ClaimVariant): string {
     select next.id, next.payload_bytes, bool_and(${isLocked}) over (order by next.id) as is_unbroken
     from (select k.id, k.payload_bytes ${ofAggregate(names, 'h.ordering_key', p.destination)} and k.id > h.id
       order by k.ordering_key, k.id
-      limit (select greatest(h.behind, (followers + chains - 1) / chains) from follower_room)) next
+      limit (select greatest(h.behind, least(${p.followersPerChain}, (followers + chains - 1) / chains)) from follower_room)) next
   ) f
   where ${leadsChain(variant)} and f.is_unbroken
   order by f.id limit (select followers from follower_room)`;

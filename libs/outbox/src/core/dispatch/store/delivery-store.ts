@@ -152,6 +152,10 @@ export interface Finalization {
 export interface WindowRequest extends ClaimRequest {
   readonly maxChains?: number | undefined;
   readonly maxFollowers?: number | undefined;
+  /** A chain's share of the followers. It may also have those that are among the oldest due deliveries. */
+  readonly followersPerChain?: number | undefined;
+  /** The ordering keys of chains that the caller is still publishing. It claims again after their last outcome. */
+  readonly runningKeys?: readonly string[] | undefined;
   /** Whether the claim may prefer long chains to many, because a whole chain is published in one call. */
   readonly mayNarrow?: boolean;
   /** Whether the claim may take one delivery that is suspected of crashing a process. Undefined disables isolation. */

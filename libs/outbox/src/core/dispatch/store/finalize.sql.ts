@@ -4,15 +4,16 @@ import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { lastAttemptMs, ofAggregate, withFailedAttempt } from './delivery-expressions.sql.js';
 
-export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
+export const FINALIZE_DELIVERED = namedParameters({ tokens: 'bigint[]', ids: 'bigint[]' });
 const delivered = FINALIZE_DELIVERED.placeholders;
-/** The fencing check: a delivery that has been claimed again has another token. */
-const OURS = `id = any (${delivered.ids}) and lease_version = ${delivered.token} and status <> ${DONE}`;
+/** The fencing check: a delivery that has been claimed again has another token. `is true` keeps it from becoming a join. */
+const OURS = `id = any (${delivered.ids}) and status <> ${DONE}
+    and ((id, lease_version) in (select * from unnest(${delivered.ids}, ${delivered.tokens}))) is true`;
 
 /**
- * Completes delivered events. This includes a delivery that was reaped during its publish and still has the token.
+ * Completes delivered events of any claims; `tokens` has one for each id. This includes a delivery that was reaped during its publish and still has the token.
  * A delivery that has had a failed attempt is archived with its history, unless `completion` is `keep`.
- * Uses the primary key. Returns one row for each delivery that carried the token. An erased delivery is omitted and
+ * Uses the primary key. Returns id and token of each delivery that carried it. An erased delivery is omitted and
  * counts as lost, so that the dispatcher does not start the erased events behind it.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
@@ -20,19 +21,19 @@ export function finalizeDeliveredSql(names: OutboxNames, completion: Completion)
     return `with kept as (
   update ${names.delivery} set status = ${DONE}, done_at = clock_timestamp(), holds_key = false,
     lease_owner = null, lease_until = null, last_error = null
-  where ${OURS} returning id, is_erased
+  where ${OURS} returning id, lease_version, is_erased
 )
-select id from kept where not is_erased`;
+select id, lease_version from kept where not is_erased`;
   }
   const isArchived = completion === 'archive' ? 'true' : `history @? '$[*].error'`;
   return `with gone as (
-  delete from ${names.delivery} where ${OURS} returning id, event_id, destination, attempts, history, is_erased
+  delete from ${names.delivery} where ${OURS} returning id, lease_version, event_id, destination, attempts, history, is_erased
 ), archived as (
   insert into ${names.archive} (id, event_id, destination, attempts, history, done_at)
   select id, event_id, destination, attempts, history, clock_timestamp() from gone where ${isArchived} and not is_erased
   on conflict do nothing
 )
-select id from gone where not is_erased`;
+select id, lease_version from gone where not is_erased`;
 }
 
 /** A row with the current `role` if it may delete from the queue $1, but not insert into the archive $2. Reads only the catalog. */

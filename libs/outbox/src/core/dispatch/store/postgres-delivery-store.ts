@@ -102,15 +102,17 @@ export class PostgresDeliveryStore implements DispatchStore {
 
   finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
     return withAsciiFallback(async (encode) => {
-      const stepsOfGroups = groups.map((group) => this.finalizeSteps(group, encode));
-      const writes = stepsOfGroups.flat();
+      const stepsOfGroups = groups.map((group) => this.undeliveredSteps(group, encode));
+      const deliveredStep = this.deliveredStep(groups);
+      const writes = [deliveredStep ?? [], ...stepsOfGroups].flat();
       const { results, answer } =
         request === undefined
           ? { results: await this.client.execute(writes), answer: undefined }
           : await this.claimAfter(writes, request);
-      const idsFrom = (step: Step) => results[writes.indexOf(step)]?.rows.map(([id]) => id) ?? [];
-      const missed = groups.map(({ outcomes }, index) => {
-        const stored = new Set(stepsOfGroups[index]?.flatMap(idsFrom));
+      const rowsOf = (step: Step | undefined) => (step && results[writes.indexOf(step)]?.rows) ?? [];
+      const missed = groups.map(({ claim, outcomes }, index) => {
+        const delivered = rowsOf(deliveredStep).filter(([, token]) => token === claim.token);
+        const stored = new Set([...delivered, ...(stepsOfGroups[index]?.flatMap(rowsOf) ?? [])].map(([id]) => id));
         return deliveryIdsOf(outcomes).filter((id) => !stored.has(id));
       });
       return { missed, answer };
@@ -174,7 +176,7 @@ export class PostgresDeliveryStore implements DispatchStore {
 
   /** Rejects if a missing column or privilege prevents recording deliveries, which would resend every event forever. */
   private async checkFinalize(): Promise<void> {
-    const values = finalizeSql.FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) });
+    const values = finalizeSql.FINALIZE_DELIVERED.values({ tokens: bigints([]), ids: bigints([]) });
     await this.client.query(`explain ${this.sql.delivered.text}`, values);
   }
 
@@ -238,16 +240,20 @@ export class PostgresDeliveryStore implements DispatchStore {
     return narrowing;
   }
 
-  private finalizeSteps(
+  private deliveredStep(groups: readonly ClaimOutcomes[]): Step | undefined {
+    const ids = groups.flatMap(({ outcomes }) => outcomes.delivered);
+    if (ids.length === 0) return undefined;
+    const tokens = groups.flatMap(({ claim, outcomes }) => outcomes.delivered.map(() => claim.token));
+    const values = finalizeSql.FINALIZE_DELIVERED.values({ tokens: bigints(tokens), ids: bigints(ids) });
+    return { statement: this.sql.delivered, values };
+  }
+
+  private undeliveredSteps(
     { claim: { token }, outcomes, isRepeated }: ClaimOutcomes,
     encode: (text: string) => string,
   ): Step[] {
-    const { delivered, rescheduled, dead, released } = outcomes;
+    const { rescheduled, dead, released } = outcomes;
     const steps: Step[] = [];
-    if (delivered.length > 0) {
-      const values = finalizeSql.FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
-      steps.push({ statement: this.sql.delivered, values });
-    }
     const toJson = (list: readonly object[]): string =>
       JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
     if (rescheduled.length + dead.length + released.length > 0) {
