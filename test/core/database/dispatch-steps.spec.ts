@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { DispatcherPool, runSteps } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import type { Step } from '../../../libs/outbox/src/core/database/sql.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
@@ -39,6 +39,14 @@ describe.each([
       { rows: [['1']], count: 1 },
       { rows: [['1']], count: 1 },
     ]);
+  });
+
+  it('take one write to the socket in a pipeline, and otherwise one each', async () => {
+    const { stream } = Object(client).connection;
+    const writes = [vi.spyOn(stream, '_write'), vi.spyOn(stream, '_writev')];
+    await runSteps(client, [count, count], { isPrepared: true });
+    expect(writes.flatMap(({ mock }) => mock.calls)).toHaveLength(pipeline ? 1 : 4);
+    for (const write of writes) write.mockRestore();
   });
 
   it('are atomic', async () => {

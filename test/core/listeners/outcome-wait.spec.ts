@@ -77,7 +77,6 @@ describe('an outcome waits for the others of its claim', () => {
   it.each<[string, Case]>([
     ['without a transaction', { options: { transaction: false } }],
     ['on the last attempt', { options: { maxAttempts: 1 } }],
-    ['if the event is ordered', { isOrdered: true }],
     ['if the listener failed', { fails: true }],
     ['with an onDelivered hook', { hooks: { onDelivered: vi.fn() } }],
   ])('for 10 ms %s', async (_, given) => {
@@ -86,10 +85,48 @@ describe('an outcome waits for the others of its claim', () => {
     expect(waitsMs[0]).toBe(10);
   });
 
+  it('for at most 25 ms if the next event of its aggregate could wait for it', async () => {
+    const { waitsMs, finish } = await endOneOfTwo({ isOrdered: true });
+    await finish();
+    expect(waitsMs[0]).toBeLessThanOrEqual(25);
+  });
+
   it('and is written at shutdown', async () => {
     const { app, finish } = await endOneOfTwo({});
     await Promise.all([app.close(), finish()]);
     const next = await start({ providers: [Stock], outbox: { listeners: { transport: new InProcessTransport() } } });
     expect(await next.get(DataSource).query('select from outbox_delivery')).toEqual([]);
   });
+});
+
+it('an outcome waits for its follower, also while other outcomes are written', async () => {
+  const [isLast, slow] = [gate(), gate()];
+  @Injectable()
+  class Shipping {
+    @OnOutboxEvent('shipping', OrderNoted, OrderStep)
+    async onOrder(event: OrderNoted | OrderStep): Promise<void> {
+      if (!(event instanceof OrderStep) || event.step === 1) return;
+      isLast.open();
+      await slow.opened;
+    }
+  }
+  const app = await start({
+    providers: [Shipping],
+    outbox: { listeners: { transport: new InProcessTransport() }, dispatcher: { schedule: 'loop' } },
+  });
+  const outbox = app.get(OutboxService);
+  const queued = () => app.get(DataSource).query('select ordering_key is not null as is_ordered from outbox_delivery');
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
+  try {
+    await outbox.transaction(() => outbox.emit([step('a', 1), step('a', 2)]));
+    await isLast.opened;
+    await outbox.transaction(() => outbox.emit(noted(randomUUID())));
+    await eventually(async () => expect(await queued()).not.toContainEqual({ is_ordered: false }));
+    expect(await queued()).toHaveLength(2);
+    clock.mockRestore();
+    await eventually(async () => expect(await queued()).toHaveLength(1));
+  } finally {
+    slow.open();
+  }
 });

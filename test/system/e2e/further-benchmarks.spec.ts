@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { targets } from '../../../bench/src/targets/index.js';
+import { nats } from '../../support/brokers.js';
 import { mayLackKafka } from '../../support/kafka-cluster.js';
 import { FIRST, leftBehind, npmRunBench, start } from './bench-command.js';
 
@@ -9,6 +10,12 @@ type Parts = Readonly<Record<string, { readonly ours: number; readonly against: 
 /** Each benchmark verifies its own outcome. These check that no side is missing from the output. */
 const FURTHER_CHECKS: Readonly<Record<string, (parts: Parts) => void>> = {
   'whole-job': (parts) => {
+    expect(Object.values(parts).filter(({ ratio }) => ratio > 0)).toHaveLength(21);
+  },
+  interfaces: (parts) => {
+    expect(Object.values(parts).filter(({ ours }) => ours > 0)).toHaveLength(nats.mayLack ? 18 : 21);
+  },
+  'unordered-job': (parts) => {
     const figures = Object.values(parts).flatMap(({ ours, against }) => [ours, against]);
     // Twenty-three comparisons of two sides.
     expect(figures.filter((value) => value > 0)).toHaveLength(46);
