@@ -23,8 +23,22 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     text: 'Each side does the whole job: it saves an order, stores the event or job in the same transaction, and inserts a row for it.',
     ids: ['whole-job'],
     groups: [
+      { text: '**A default listener.**', names: /: listener$/ },
+      { text: '**A batch listener.**', names: /: batches$/ },
+      { text: '**What the order costs.**', names: /: against no order$/ },
       {
-        text: '**A default listener.** Both sides apply each event once. The listener drains a backlog more slowly.',
+        text: '**An upper limit.** The hand-written outbox has no order, lease, retry or validation.',
+        names: /: hand-written$/,
+      },
+    ],
+  },
+  {
+    title: 'How fast is a listener without an order?',
+    text: 'The job is the same, but no side keeps an order.',
+    ids: ['unordered-job'],
+    groups: [
+      {
+        text: '**A listener with a transaction.** Both sides apply each event once. The listener drains a backlog more slowly.',
         names: /^[^,]+: once$/,
       },
       { text: '**A listener without a transaction.** Both sides run at least once.', names: /: at least once/ },
@@ -61,6 +75,11 @@ so the table separates their shares.`,
 /** The chapters of docs/contributing/benchmarks.md. */
 export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   {
+    title: 'Does the cost of an event grow with the backlog?',
+    text: 'The rows are named as in [whole-job](../performance.md#whole-job).',
+    ids: ['interfaces'],
+  },
+  {
     title: 'How fast does an event reach another service?',
     text: 'The baseline saves the orders and does nothing else, so the ratio shows what delivering and applying them costs on the same cores.',
     ids: ['end-to-end'],
@@ -95,9 +114,9 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [virtual machines](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as the rates of ordered events, delivery to another service and customer webhooks.
+other results, such as the rate of each interface, delivery to another service and customer webhooks.
 
-The events have \`ordered: false\`, also where the settings are called default. An "ordered event" has \`ordered: true\`. The default order costs more than none, and is not measured here.`;
+The first benchmark measures the default order. In the others, events have \`ordered: false\`, and an "ordered event" has \`ordered: true\`.`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. Unless a section states another, a target is
 a bound for the ratio of a measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
@@ -120,7 +139,7 @@ Its output has the details of its method.`;
 export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: string])[] = [
   [
     '`last-release`',
-    'The listeners of [whole-job](../performance.md#whole-job), beside those of the last release. Target: no median is worse than the worst round of that release',
+    'The listeners of [unordered-job](../performance.md#unordered-job), beside those of the last release. Target: no median is worse than the worst round of that release',
   ],
   [
     '`last-release-cpu`',
@@ -163,9 +182,12 @@ export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: 
   ],
 ];
 
-export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
-  one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,
-  which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
+export const MISSED = `- **whole-job and unordered-job.** The Node process is the limit on two shared cores, and its profile is flat. A default listener needs one round
+  trip less than a task with an inbox, but about twice its CPU time in Node: it builds and validates each event, and supervises its transaction.
+  A batch listener and pg-boss both spend most of their time on the handler's inserts. The order adds a trigger and index entries to an emit, and a
+  check of each head to a claim. A claim takes longer than the fetch of a job, which decides the median latency.
+- **interfaces.** Beside an open transaction, a claim of ordered events walks the index entries of all that were delivered since it began. It
+  [cannot start later](decisions/0014-order-without-a-counter.md), because it must prove that no earlier event waits. That cost grows with the backlog.
 - **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
   the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only a few times as fast as the module without them.

@@ -11,6 +11,8 @@ import type { Bench, Target } from './target.js';
 const LISTENER: Pair = { name: 'listener', sides: ['listener', 'graphile-worker with an inbox'] };
 const BATCHES: Pair = { name: 'batches', sides: ['batch listener', 'pg-boss'] };
 const RELEASED: Pair = { name: 'against no order', sides: ['listener', 'listener, last release'] };
+/** Shows how much faster than the job queue any outbox on TypeORM can be. */
+const CEILING: Pair = { name: 'hand-written', sides: ['hand-written, unordered', 'graphile-worker with an inbox'] };
 const BOTH = [LISTENER, BATCHES];
 
 export const wholeJob: Target = {
@@ -31,20 +33,30 @@ export const wholeJob: Target = {
     }
     for (const aggregates of SPREADS) {
       const name = `sustained, ${aggregates}`;
-      const results = await measureSides(bench, sustained(aggregates), sidesOf([...BOTH, RELEASED]));
+      const results = await measureSides(
+        bench,
+        sustained(aggregates),
+        sidesOf([...BOTH, RELEASED, ...ceilingOf(aggregates)]),
+      );
       comparisons.push(...comparePairs(name, [LISTENER], results, 'perSecond', { atLeast: 2.5 }));
       comparisons.push(...comparePairs(name, [BATCHES], results, 'perSecond', { atLeast: 2 }));
       comparisons.push(...comparePairs(name, [RELEASED], results, 'perSecond', { atLeast: 0.95 }));
+      comparisons.push(...comparePairs(name, ceilingOf(aggregates), results, 'perSecond'));
       costs[name] = results;
     }
     for (const aggregates of SPREADS) {
       const name = `backlog, ${aggregates}`;
-      costs[name] = await measureSides(bench, backlog(aggregates), sidesOf(BOTH));
+      costs[name] = await measureSides(bench, backlog(aggregates), sidesOf([...BOTH, ...ceilingOf(aggregates)]));
       comparisons.push(...comparePairs(name, BOTH, costs[name], 'perSecond', { atLeast: 2 }));
+      comparisons.push(...comparePairs(name, ceilingOf(aggregates), costs[name], 'perSecond'));
     }
     return { comparisons, tables: [costTable(costs)], notes: notesOf(bench) };
   },
 };
+
+function ceilingOf(aggregates: Aggregates): Pair[] {
+  return aggregates === 'one each' ? [CEILING] : [];
+}
 
 function sidesOf(pairs: readonly Pair[]): SideName[] {
   return [...new Set(pairs.flatMap(({ sides }) => sides))];
@@ -83,7 +95,7 @@ function workloadsOf({ size }: Bench): Workloads {
 function notesOf(bench: Bench): string[] {
   const { paced, sustained, backlog } = workloadsOf(bench);
   return [
-    "Every side applies each event once, in a transaction, and keeps the order of an aggregate. The benchmark fails if an aggregate's effects overlap, or if one overtakes an order that was stored before it was begun.",
+    "Every side applies each event once, in a transaction. For those that keep an order, the benchmark fails if an aggregate's effects overlap, or if one overtakes an order that was stored before it was begun.",
     '"One each": every order has its own aggregate. "Three each": three orders in a row share one. "Ten aggregates": all orders share ten, in turn.',
     `Sustained: ${WRITERS} writers place ${sustained('one each').orders} orders, at most ${MAX_LAG} ahead of the effects. Backlog: ${backlog('one each').orders} stored events. The effect is one insert for each event.`,
     `Latency: ${paced.orders} orders of "three each" at ${PACED_PER_SECOND} per second, from the start of the business transaction to the end of the handler's insert. With varying calls, the handler first waits for an exponentially distributed time with a mean of ${MEAN_CALL_MS} ms.`,

@@ -10,7 +10,7 @@ type Parts = Readonly<Record<string, { readonly ours: number; readonly against: 
 /** Each benchmark verifies its own outcome. These check that no side is missing from the output. */
 const FURTHER_CHECKS: Readonly<Record<string, (parts: Parts) => void>> = {
   'whole-job': (parts) => {
-    expect(Object.values(parts).filter(({ ratio }) => ratio > 0)).toHaveLength(21);
+    expect(Object.values(parts).filter(({ ratio }) => ratio > 0)).toHaveLength(23);
   },
   interfaces: (parts) => {
     expect(Object.values(parts).filter(({ ours }) => ours > 0)).toHaveLength(nats.mayLack ? 18 : 21);
