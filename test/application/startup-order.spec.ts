@@ -2,7 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { type DynamicModule, Global, Injectable, Module, type Provider, type Type } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
+import Database from 'libsql';
 import {
+  DatabaseUnreachableError,
   DeadLetterService,
   DestinationService,
   EmitsEvent,
@@ -23,7 +25,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { clearOutbox, drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhook, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ItemSold, Mail, sell } from '../core/listeners/listener-app.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -153,6 +155,48 @@ describe('a provider that runs the migrations in onModuleInit', () => {
     ];
     await expect(start(...imports, outbox())).rejects.toThrow(/DataSource is not initialized.*onModuleInit/);
     expect(hasBootstrapped).toBe(false);
+  });
+});
+
+describe('the checks for tables that others can use', () => {
+  const emitter = () => outbox({ migrate: 'off', listeners: { classes: [Mail] }, dispatcher: { enabled: false } });
+
+  describe.each([
+    ['search_path', 'current_schemas'],
+    ['the grants', 'aclexplode'],
+  ])('fail the startup if they cannot read %s', (_, statement) => {
+    it.each([
+      ["OutboxModule with migrate: 'off'", () => outbox({ migrate: 'off' })],
+      ['OutboxModule', outbox],
+      ['InboxModule', () => InboxModule.forRoot({})],
+    ])('in %s', async (_, module) => {
+      const dataSource = await harness.dataSource(await harness.database());
+      const query = dataSource.query.bind(dataSource);
+      const cause = new Error('Connection terminated unexpectedly');
+      vi.spyOn(dataSource, 'query').mockImplementation((sql, ...rest) =>
+        sql.includes(statement) ? Promise.reject(cause) : query(sql, ...rest),
+      );
+      const started = start(sharing(dataSource), module());
+      await expect(started).rejects.toThrow(DatabaseUnreachableError);
+      await expect(started).rejects.toMatchObject({ cause });
+    });
+  });
+
+  it("fail the startup with migrate: 'off' if the DataSource is not initialized", async () => {
+    await expect(start(typeOrm({ manualInitialization: true }), emitter())).rejects.toThrow(
+      /could not check.*DataSource is initialized/,
+    );
+  });
+
+  it("accept a DataSource whose queries are mocked, with migrate: 'off'", async () => {
+    const dataSource = new DataSource({ type: 'postgres', url: database.url });
+    vi.spyOn(dataSource, 'query').mockResolvedValue([]);
+    await start(sharing(dataSource), emitter());
+  });
+
+  it("accept a SQLite DataSource that is initialized later, with migrate: 'off'", async () => {
+    const dataSource = new DataSource({ type: 'better-sqlite3', driver: Database, database: ':memory:' });
+    await harness.start({ imports: [sharing(dataSource), InboxModule.forRoot({ migrate: 'off' })] });
   });
 });
 

@@ -103,9 +103,7 @@ describe('application startup', () => {
       await expect(started).rejects.toMatchObject({
         code: 'OUTBOX_DATABASE_UNREACHABLE',
         retryable: true,
-        message: expect.stringMatching(
-          /^the outbox could not read its schema version\. Check that PostgreSQL is running/,
-        ),
+        message: expect.stringMatching(/^the outbox could not check its tables\. Check that PostgreSQL is running/),
         cause: expect.any(Error),
       });
     } finally {

@@ -34,8 +34,7 @@ export async function findApiAccess(
  * @throws ConfigurationError if a role of a data API can use the relations.
  */
 export async function refuseApiAccess(dataSource: DataSource, relations: readonly string[]): Promise<void> {
-  // With `migrate: 'off'`, an application starts without its database.
-  const access = await findApiAccess(dataSource, relations, true).catch(() => undefined);
+  const access = await findApiAccess(dataSource, relations, true);
   if (access === undefined) return;
   throw new ConfigurationError(
     `${access.found}. ${access.advice} The command "outbox doctor" prints the statements for all modules.`,

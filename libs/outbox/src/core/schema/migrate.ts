@@ -86,13 +86,14 @@ export function readVersion(dataSource: DataSource, component: SchemaComponent):
   return withConnection(dataSource, (runner) => versionIn(runner, component));
 }
 
-async function reachable<T>(ask: () => Promise<T>): Promise<T> {
+/** @throws DatabaseUnreachableError if a query of the startup check fails. */
+export async function reachable<T>(ask: () => Promise<T>): Promise<T> {
   try {
     return await ask();
   } catch (error) {
     if (error instanceof ConfigurationError) throw error;
     throw new DatabaseUnreachableError(
-      'the outbox could not read its schema version. Check that PostgreSQL is running and that the DataSource can read the schema.',
+      'the outbox could not check its tables. Check that PostgreSQL is running, and that the DataSource is initialized and can read the schema.',
       error,
     );
   }

@@ -22,10 +22,10 @@ export function typeOrmSchemaOf(dataSource: Pick<DataSource, 'options'> | undefi
   return dataSource?.options?.type === 'postgres' ? dataSource.options.schema : undefined;
 }
 
-/** TypeORM's `schema`, or else the first of `search_path` that is not PostgreSQL's own. Undefined if the database does not respond, which its next use reports. */
+/** TypeORM's `schema`, or else the first of `search_path` that is not PostgreSQL's own. */
 export async function applicationSchemaOf(dataSource: DataSource): Promise<string | null | undefined> {
   if (dataSource.options.type !== 'postgres') return undefined;
   const read = (): Promise<{ schema: string | null }[]> =>
     dataSource.query("select (array_remove(current_schemas(false), 'pg_catalog'))[1] as schema");
-  return dataSource.options.schema || (await read().catch(() => []))[0]?.schema;
+  return dataSource.options.schema || (await read())[0]?.schema;
 }

@@ -9,7 +9,7 @@ import { refuseInMemoryDriver } from '../transaction/connection/other-drivers.js
 import { refuseApiAccess } from './api-roles.js';
 import { relationsCreatedBy } from './api-roles.sql.js';
 import type { SchemaComponent } from './component.js';
-import { findOutdatedVersion, migrate } from './migrate.js';
+import { findOutdatedVersion, migrate, reachable } from './migrate.js';
 import { applicationSchemaOf, refuseDefaultSchema, typeOrmSchemaOf } from './named-schema.js';
 import { type OutdatedTables, outdatedTablesError, unmigratedTablesError } from './outdated-tables.js';
 import { tablesCreatedBy } from './step-plan.js';
@@ -93,13 +93,14 @@ export class SchemaStartup {
   private async check(tables: ExpectedTables): Promise<number | undefined> {
     const { dataSource, component } = tables;
     refuseInMemoryDriver(dataSource);
-    if (tables.usesDefaultSchema) refuseDefaultSchema(await applicationSchemaOf(dataSource), tables.moduleName);
+    if (tables.usesDefaultSchema)
+      refuseDefaultSchema(await reachable(() => applicationSchemaOf(dataSource)), tables.moduleName);
     const version = await findOutdatedVersion(dataSource, component, tables.mode);
     if (version === undefined) this.unready.delete(component);
     else this.unready.set(component, { tables, version });
     this.report(dataSource);
     const relations = [component.versionTable, ...relationsCreatedBy(component.steps.flatMap(({ up }) => up))];
-    if (version === undefined) await refuseApiAccess(dataSource, relations);
+    if (version === undefined) await reachable(() => refuseApiAccess(dataSource, relations));
     return version;
   }
 
