@@ -70,6 +70,15 @@ describe.skipIf(rabbitmq.mayLack)('a consumer in a hybrid application', () => {
     await expect.poll(health, PATIENT).toEqual({ status: 'up', ignored: 0 });
   });
 
+  it('is reported as not receiving when its queue is deleted', async () => {
+    const { app, queue } = await createHybrid();
+    await app.init();
+    await app.startAllMicroservices();
+    await queue.channel.deleteQueue(queue.name);
+    const health = () => app.get(InboxHealthIndicator).isHealthy('inbox').inbox;
+    await expect.poll(health, PATIENT).toEqual({ status: 'down', reasons: ['not receiving'], ignored: 0 });
+  });
+
   it('closes during a database outage and leaves the message with the broker', async () => {
     const { app, database, queue } = await createHybrid(undefined, { retryAfterSeconds: 1 });
     await app.init();

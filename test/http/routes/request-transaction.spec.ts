@@ -13,6 +13,7 @@ import {
   OutboxService,
   ParkedMessageService,
 } from 'nestjs-transactional-outbox';
+import { InboxHealthIndicator } from 'nestjs-transactional-outbox/health';
 import { rollBackAfter } from 'nestjs-transactional-outbox/testing';
 import { DataSource, EntityManager } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -197,6 +198,8 @@ describe('an event that was acknowledged before a commit that is lost', () => {
     expect(parked.maskedBody(message)).not.toContain('north');
     expect((await deliver()).status).toBe(201);
     expect(health()).toMatchObject({ status: 'degraded', reasons: [expect.stringContaining(lost.id)] });
+    const indicator = new InboxHealthIndicator(app.app.get(InboxHealthService));
+    expect(indicator.isHealthy('inbox').inbox).toMatchObject({ reasons: ['lost commit'] });
 
     await expect.poll(() => parked.list(), PATIENT).toHaveLength(1);
     expect(await parked.redrive()).toEqual({ processed: [message.id], failed: [] });

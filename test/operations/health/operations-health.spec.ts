@@ -5,7 +5,7 @@ import { HealthCheck, type HealthCheckResult, HealthCheckService, TerminusModule
 import { DeadLetterService, DestinationService, OutboxHealthService } from 'nestjs-transactional-outbox';
 import { OutboxHealthIndicator } from 'nestjs-transactional-outbox/health';
 import { MemoryTransport, type MemoryTransportOptions } from 'nestjs-transactional-outbox/memory';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { byHand } from '../../support/by-hand.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
@@ -167,6 +167,19 @@ describe('the health of an outbox', () => {
         status: 'error',
         error: { outbox: { status: 'down', memory: 'stopped' } },
       },
+    });
+  });
+
+  const relay = { status: 'down', reasons: ['a secret'], reader: undefined, unreadBytes: 0, retainedBytes: 0 } as const;
+  it.each([
+    [{ 'the relay': 'is not reading the WAL' }, { relay }],
+    [{ 'the database': 'prevents delivery' }, { relay: { ...relay, status: 'up' }, database: 'a secret' }],
+  ] as const)('is reported as %o by the indicator, without the reason', async (details, found) => {
+    await start();
+    const service = app.module.get(OutboxHealthService);
+    vi.spyOn(service, 'check').mockResolvedValue({ status: 'down', destinations: [], ...found });
+    expect(await app.module.get(OutboxHealthIndicator).isHealthy('outbox')).toEqual({
+      outbox: { status: 'down', ...details },
     });
   });
 
