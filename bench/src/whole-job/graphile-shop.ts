@@ -13,6 +13,8 @@ import {
 } from './job.js';
 import { aggregateOf, IS_ORDERED, JOB } from './own-job.js';
 
+const TABLES = 'graphile_worker._private_job_queues, graphile_worker._private_jobs';
+
 /** Batches its fetches and completions. The mail task runs with the defaults. */
 const TUNED = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
 
@@ -59,11 +61,14 @@ function shopWith(ship: typeof shipOnce): StartShop {
             queueOf(order),
           ]);
         }),
-      fill: (orders) => utils.addJobs(orders.map(jobOf)),
+      fill: async (orders) => {
+        await utils.addJobs(orders.map(jobOf));
+        await dataSource.query(`analyze ${TABLES}`);
+      },
       // Every fetch locks all idle queues, so the empty ones must go.
       tidy: async () => {
         await utils.cleanup({ tasks: ['GC_JOB_QUEUES'] });
-        await dataSource.query('vacuum graphile_worker._private_job_queues, graphile_worker._private_jobs');
+        await dataSource.query(`vacuum ${TABLES}`);
       },
     };
   };

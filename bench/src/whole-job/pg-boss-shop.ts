@@ -1,4 +1,5 @@
-import { type Db, PgBoss } from 'pg-boss';
+import { type Db, type JobInsert, PgBoss } from 'pg-boss';
+import type { EntityManager } from 'typeorm';
 import {
   type Apply,
   callMailService,
@@ -64,21 +65,25 @@ function shopWith(ship: Ship): StartShop {
     return {
       place: (order) =>
         dataSource.transaction(async (manager) => {
-          const db: Db = { executeSql: async (text, values) => ({ rows: await manager.query(text, values) }) };
           await manager.query(INSERT_ORDER, [order]);
-          await boss.send(QUEUE, { order, note: NOTE }, { db, ...keyOf(order) });
+          await boss.send(QUEUE, { order, note: NOTE }, { db: dbOf(manager), ...keyOf(order) });
         }),
       fill: (orders) =>
-        boss.insert(
-          QUEUE,
-          orders.map((order) => ({
-            data: { order, note: NOTE },
-            ...(IS_ORDERED && { id: risingId(order) }),
-            ...keyOf(order),
-          })),
-        ),
+        dataSource.transaction(async (manager) => {
+          await boss.insert(QUEUE, orders.map(jobOf), { db: dbOf(manager) });
+          // Its fetch is several times slower with the statistics of an empty queue.
+          await manager.query('analyze pgboss.job_common');
+        }),
     };
   };
+}
+
+function dbOf(manager: EntityManager): Db {
+  return { executeSql: async (text, values) => ({ rows: await manager.query(text, values) }) };
+}
+
+function jobOf(order: number): JobInsert {
+  return { data: { order, note: NOTE }, ...(IS_ORDERED && { id: risingId(order) }), ...keyOf(order) };
 }
 
 function keyOf(order: number): { readonly singletonKey?: string } {
