@@ -33,7 +33,8 @@ export function usage(known: readonly { readonly id: string; readonly title: str
 
 ${known.map(({ id, title }) => `  ${id.padEnd(22)} ${title}`).join('\n')}
 
-Set DATABASE_URL to use an existing server instead of the embedded one. Temporary databases are created there.
+Set DATABASE_URL to use an existing server instead of the embedded one. It must allow 300 connections.
+Temporary databases are created there.
 Set BENCH_OTHER_NODE to the path of a second Node binary, and unrelated-find measures that one too.
 The exit status is 0 even if a target is missed, 1 if a benchmark fails, and 2 for an invalid argument.
 `;

@@ -80,7 +80,7 @@ describe('the benchmark report', () => {
   it('begins with the comparisons at an equal guarantee, and leaves out no row', () => {
     const names = ['new case', 'backlog: once against at least once', 'backlog: at least once', 'backlog: once'];
     const comparisons = names.map((name) => compare(name, figure('x', 'ms', [3]), figure('y', 'ms', [1]), undefined));
-    const { page } = userReport({ 'whole-job': result({ comparisons }) });
+    const { page } = userReport({ 'unordered-job': result({ comparisons }) });
     expect(page.match(/(?<=^\| ).+(?= \| x: 3 ms)/gm)).toEqual(names.toReversed());
   });
 

@@ -34,17 +34,17 @@ function measured(row: string, column: string): string {
 }
 
 it.each([
-  ['Sustained, orders per second', 'sustained: once'],
-  ['Median latency, ms', 'median latency: once'],
-  ['p99 latency, ms', 'p99 latency: once'],
-  ['Backlog, events per second', 'backlog: once'],
+  ['Sustained, orders per second', 'sustained, three each'],
+  ['Median latency, ms', 'median latency'],
+  ['p99 latency, ms', 'p99 latency'],
+  ['Backlog, events per second', 'backlog, three each'],
 ])('the row "%s" of the README has the figures of the whole-job benchmark', (measure, benchmark) => {
   const shown = rowsOf(pages().get('README.md')).find(({ label }) => label === measure)?.cells;
   for (const [row, listener, peer] of [
-    [benchmark, 'Listener', 'graphile-worker with an inbox'],
-    [`${benchmark}, in batches`, 'Batch listener', 'pg-boss'],
+    [`${benchmark}: listener`, 'Listener', 'graphile-worker with an inbox'],
+    [`${benchmark}: batches`, 'Batch listener', 'pg-boss'],
   ] as const) {
-    expect(measured(row, 'Measured')).toContain(`${listener.toLowerCase()}: ${shown?.get(listener)} `);
+    expect(measured(row, 'Measured').replace('batch listener: ', '').split(' ')[0]).toBe(shown?.get(listener));
     expect(measured(row, 'Baseline')).toContain(`${peer}: ${shown?.get(peer)} `);
   }
 });

@@ -183,11 +183,12 @@ export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: 
 ];
 
 export const MISSED = `- **whole-job and unordered-job.** The Node process is the limit on two shared cores, and its profile is flat. A default listener needs one round
-  trip less than a task with an inbox, but about twice its CPU time in Node: it builds and validates each event, and supervises its transaction.
+  trip less than a task with an inbox, but two to three times its CPU time in Node: it builds and validates each event, and supervises its transaction.
   A batch listener and pg-boss both spend most of their time on the handler's inserts. The order adds a trigger and index entries to an emit, and a
   check of each head to a claim. A claim takes longer than the fetch of a job, which decides the median latency.
 - **interfaces.** Beside an open transaction, a claim of ordered events walks the index entries of all that were delivered since it began. It
   [cannot start later](decisions/0014-order-without-a-counter.md), because it must prove that no earlier event waits. That cost grows with the backlog.
+  The heap of a loop of emits also exceeds the ratio of 1.2, because the transaction keeps a callback for each emit until it commits.
 - **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
   the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only a few times as fast as the module without them.
