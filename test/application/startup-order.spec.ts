@@ -184,7 +184,7 @@ describe('the checks for tables that others can use', () => {
 
   it("fail the startup with migrate: 'off' if the DataSource is not initialized", async () => {
     await expect(start(typeOrm({ manualInitialization: true }), emitter())).rejects.toThrow(
-      /could not check.*DataSource is initialized/,
+      /could not check.*await initialize\(\) in an onModuleInit hook/,
     );
   });
 

@@ -187,6 +187,11 @@ describe("on a server that grants new tables to a data API's roles", { timeout: 
     expect(await findingOf('api roles', database.url)).toMatchObject({ status: 'problem' });
   });
 
+  it("an inbox in a schema that the process cannot use does not fail the start with migrate: 'off'", async () => {
+    await database.admin.query('create schema "Other.Inbox"');
+    await start([InboxModule.forRoot({ schema: 'Other.Inbox', migrate: 'off' })]);
+  });
+
   it("an application that emitted as authenticated works with the manual's separate role", async () => {
     await owner.runMigrations();
     await owner.query(`create table orders (id int); alter table orders enable row level security;

@@ -51,6 +51,10 @@ begin
 end`)}`;
 }
 
+/** Those of $1 whose schema the current role may use. It cannot store anything in the others, or look them up by name. */
+const USABLE_RELATIONS = `array(select relation from unnest($1::text[]) as relation
+    where has_schema_privilege(to_regnamespace(quote_ident((parse_ident(relation))[1])), 'usage'))`;
+
 /**
  * For each grantor, the statement that closes the relations $1 (quoted, qualified) to the roles $2. A grantee may be `public`
  * or an inherited role. Zero rows: they are closed. Reading a sequence does not count, nor does a table whose row-level
@@ -59,7 +63,7 @@ end`)}`;
 export const READ_REVOCATIONS_SQL = `select a.grantor::regrole::text as grantor, string_agg(distinct r.rolname, ' and ') as roles,
   format('revoke all on %s from %s', string_agg(distinct format('%s.%I', c.relnamespace::regnamespace, c.relname), ', '),
     string_agg(distinct case when a.grantee = 0 then 'public' else a.grantee::regrole::text end, ', ')) as statement
-${grantsOn('$1::text[]')}
+${grantsOn(USABLE_RELATIONS)}
 join pg_roles r on r.rolname = any($2::text[]) and r.rolname <> current_user and has_schema_privilege(r.oid, c.relnamespace, 'usage')
 where (a.grantee = 0 or pg_has_role(r.oid, a.grantee, 'usage'))
   and not (c.relkind = 'S' and a.privilege_type = 'SELECT')

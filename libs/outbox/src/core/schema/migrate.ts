@@ -93,7 +93,7 @@ export async function reachable<T>(ask: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (error instanceof ConfigurationError) throw error;
     throw new DatabaseUnreachableError(
-      'the outbox could not check its tables. Check that PostgreSQL is running, and that the DataSource is initialized and can read the schema.',
+      'the outbox could not check its tables. Check that PostgreSQL is running and that the DataSource can read the schema. If you initialize the DataSource yourself, await initialize() in an onModuleInit hook or earlier.',
       error,
     );
   }
