@@ -25,7 +25,7 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     groups: [
       { text: '**A default listener.**', names: /: listener$/ },
       { text: '**A batch listener.**', names: /: batches$/ },
-      { text: '**What the order costs.**', names: /: against no order$/ },
+      { text: '**The default beside the unordered default of the last release.**', names: /: against no order$/ },
       {
         text: '**An upper limit.** The hand-written outbox has no order, lease, retry or validation.',
         names: /: hand-written$/,
@@ -33,8 +33,8 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     ],
   },
   {
-    title: 'How fast is a listener without an order?',
-    text: 'The job is the same, but no side keeps an order.',
+    title: 'How fast is a listener of unordered events?',
+    text: 'The job is the same, but no side keeps events in order, and batches are smaller.',
     ids: ['unordered-job'],
     groups: [
       {
@@ -76,7 +76,7 @@ so the table separates their shares.`,
 export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   {
     title: 'Does the cost of an event grow with the backlog?',
-    text: 'The rows are named as in [whole-job](../performance.md#whole-job).',
+    text: `The rows are named as in [whole-job](../performance.md#whole-job). A cell such as "2000: 980 µs" has the number of events, and the CPU time for one.`,
     ids: ['interfaces'],
   },
   {
@@ -183,7 +183,7 @@ export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: 
 ];
 
 export const MISSED = `- **whole-job and unordered-job.** The Node process is the limit on two shared cores, and its profile is flat. A default listener needs one round
-  trip less than a task with an inbox, but two to three times its CPU time in Node: it builds and validates each event, and supervises its transaction.
+  trip less than a task with an inbox, but up to three times its CPU time in Node: it builds and validates each event, and supervises its transaction.
   A batch listener and pg-boss both spend most of their time on the handler's inserts. The order adds a trigger and index entries to an emit, and a
   check of each head to a claim. A claim takes longer than the fetch of a job, which decides the median latency.
 - **interfaces.** Beside an open transaction, a claim of ordered events walks the index entries of all that were delivered since it began. It
