@@ -22,6 +22,11 @@ it('doctor checks the inbox of a database that has no outbox', async () => {
   expect((await cli('doctor')).out).toContain(index?.name);
 });
 
+it("doctor does not take its own pool for the application's", async () => {
+  const { out } = await (await receiver()).cli('doctor');
+  expect(out).toContain('pool sizes are unknown without --config');
+});
+
 it('a command for the outbox names those for the inbox, and does not advise a migration', async () => {
   const { code, err } = await (await receiver()).cli('status');
   expect([code, err]).toEqual([

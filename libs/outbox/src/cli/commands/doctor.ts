@@ -92,11 +92,7 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     inboxOptions && examinedInbox(await session.inboxDatabase(), inboxOptions),
     debezium,
   );
-  // Check the application's pool size, not that of the CLI's connection.
-  const checked = await diagnose({
-    ...examined,
-    applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
-  });
+  const checked = await diagnose(withApplicationPool(examined, session));
   return [
     ...configurationProblems,
     ...checked.map((finding) =>
@@ -108,7 +104,12 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
 
 async function unconfiguredInbox(session: Session): Promise<Examined> {
   const inbox = examinedInbox(await session.inboxDatabase(), resolveInboxOptions(session.chosenSchema));
-  return examinedAt(await session.postgres(), undefined, inbox);
+  return withApplicationPool(examinedAt(await session.postgres(), undefined, inbox), session);
+}
+
+/** Replaces the pool size of the CLI's connection with the application's, which only a configuration has. */
+function withApplicationPool(examined: Examined, session: Session): Examined {
+  return { ...examined, applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions) };
 }
 
 function formatFindings(findings: readonly Finding[]): string {
