@@ -152,6 +152,22 @@ describe('a value that the schema generates', () => {
     expect((await stored())[0].payload).toEqual({ id: '7' });
   });
 
+  const voucher = z.object({ voucher: id, currency: id.default('EUR') });
+  const cash = z.object({ currency: id });
+
+  it.each([
+    ['an earlier option', z.union([cash, voucher])],
+    ['an earlier option that drops a key', z.union([z.object({ voucher: id, pin: id }), cash, voucher])],
+    ['a second option, where only one may match', z.xor([voucher, cash])],
+  ])('is left to the handler if it would make a union match %s', async (_, pay) => {
+    const { emit, stored } = await listen(eventWith(eventSchema(z.object({ id, pay }))));
+    expect(await emit({ id: '7', pay: { voucher: 'V1' } })).toEqual({
+      id: '7',
+      pay: { voucher: 'V1', currency: 'EUR' },
+    });
+    expect((await stored())[0].payload).toEqual({ id: '7', pay: { voucher: 'V1' } });
+  });
+
   it.each([
     ['in place of null', id.nullish().transform((text) => text ?? randomUUID()), null, 'value'],
     ['in place of an invalid null', z.uuid().catch(() => randomUUID()), null, 'value'],

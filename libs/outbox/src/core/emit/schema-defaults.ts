@@ -17,7 +17,7 @@ const CLOCK_TICK_MS = 2;
 export async function withDefaults(schema: unknown, json: unknown): Promise<unknown> {
   if (!isComposite(json)) return json;
   const shape = shapeOf(schema, 'input');
-  if (shape.kind === 'union') return withDefaultsOfUnion(Object(shape.options), json);
+  if (shape.kind === 'union') return withDefaultsOfUnion(Object(schema), Object(shape.options), json);
   let result = json;
   const complete = async (key: string, member: unknown): Promise<void> => {
     const value = Object.hasOwn(json, key) ? await withDefaults(member, json[key]) : await defaultOf(Object(member));
@@ -33,9 +33,22 @@ export async function withDefaults(schema: unknown, json: unknown): Promise<unkn
   return result;
 }
 
-async function withDefaultsOfUnion(options: readonly StandardSchema[], json: unknown): Promise<unknown> {
-  for (const option of options) if (!(await parse(option, json)).issues) return withDefaults(option, json);
-  return json;
+/** Leaves the defaults out if the union would no longer choose the same option. */
+async function withDefaultsOfUnion(
+  union: StandardSchema,
+  options: readonly StandardSchema[],
+  json: unknown,
+): Promise<unknown> {
+  const option = await firstMatch(options, json);
+  const completed = option === undefined ? json : await withDefaults(option, json);
+  if (completed === json) return json;
+  const isSameChoice = (await firstMatch(options, completed)) === option && !(await parse(union, completed)).issues;
+  return isSameChoice ? completed : json;
+}
+
+async function firstMatch(options: readonly StandardSchema[], json: unknown): Promise<StandardSchema | undefined> {
+  for (const option of options) if (!(await parse(option, json)).issues) return option;
+  return undefined;
 }
 
 /** Undefined if the field has no default, or one that it would change if it were stored. */
