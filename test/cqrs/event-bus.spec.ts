@@ -111,6 +111,13 @@ describe.each([
     await eventually(() => expect(calls).toEqual(['saga']));
   });
 
+  it('the EventBus refuses a scheduled event, which no saga would get', async () => {
+    const { bus, outbox } = await start();
+    const event = new Opened();
+    await outbox.transaction(() => outbox.emit(event, { delayMs: 60_000 }));
+    expect(() => bus.publish(event)).toThrow('A saga gets no scheduled event');
+  });
+
   it('the EventBus refuses an outbox event that was not emitted', async () => {
     const { bus } = await start();
     expect(() => bus.publish(new Opened())).toThrow('cannot be published on the EventBus');
@@ -263,7 +270,7 @@ it('a listener that forwards its event to the EventBus is told to execute the co
 
     @OnOutboxEvent('forwarding', Opened)
     async forward(event: Opened): Promise<void> {
-      expect(() => this.bus.publish(event)).toThrow("execute the saga's command in the listener");
+      expect(() => this.bus.publish(event)).toThrow('execute its command in a listener');
       await this.commands.execute(new Welcome());
     }
   }

@@ -263,9 +263,10 @@ export class OutboxService {
     const { observer } = this;
     if (observer === undefined) return;
     for (const { instances, events, options } of emissions) {
+      if (options?.schedule) continue;
       for (const event of instances) observer.onStored(event);
       // An emit that its dedupe key has suppressed returns the ids of the earlier one.
-      if (options?.schedule || !ids.includes(events[0]?.id ?? '')) continue;
+      if (!ids.includes(events[0]?.id ?? '')) continue;
       for (const event of instances) client.onCommit(() => observer.onCommit(event));
     }
   }

@@ -113,7 +113,7 @@ export class EventBusBridge implements OnModuleInit {
     const eventClass: Type = Object(event).constructor;
     if (!this.isOutboxEvent(eventClass)) return true;
     throw new ConfigurationError(
-      `${eventClass.name} is an outbox event, and cannot be published on the EventBus. If you already emit it, remove this call, and add a route for any broker that a custom eventPublisher serves; otherwise, replace it with outbox.emit() or OutboxEventPublisher.commit(). If a listener forwards it to a saga, delete the saga, and execute the saga's command in the listener.`,
+      `${eventClass.name} is an outbox event, and cannot be published on the EventBus. If you already emit it, remove this call, and add a route for any broker that a custom eventPublisher serves; otherwise, replace it with outbox.emit() or OutboxEventPublisher.commit(). A saga gets no scheduled event, and none that a listener forwards: delete such a saga, and execute its command in a listener.`,
     );
   }
 
