@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { quoteRoundedNumbers } from '../../core/event/json.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { decodeText, isJson } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
@@ -11,43 +12,34 @@ import { parseOnFirstRead, UNPARSED } from './lazy-body.js';
 type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
 type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
 
-interface Request {
-  readonly raw: IncomingMessage;
-  readonly routeOptions?: { readonly config?: object };
-}
+type RequestHook = (request: { readonly raw: IncomingMessage }, reply: PlatformResponse) => Promise<void>;
 
 interface Fastify {
   register(plugin: (scope: Fastify) => Promise<void>): unknown;
   removeAllContentTypeParsers(): void;
   addContentTypeParser(type: string, options: object, parser: Parser): void;
   getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): JsonParser;
-  addHook(name: 'onRoute', hook: (route: { config?: object }) => void): void;
-  addHook(name: 'onRequest', hook: (request: Request, reply: PlatformResponse) => Promise<void>): void;
+  addHook(name: 'onRequest', hook: RequestHook): void;
   addHook(
     name: 'onError',
     hook: (request: { readonly url: string }, reply: PlatformResponse, error: unknown) => Promise<void>,
   ): void;
 }
 
-/** Marks the configuration of an inbox route. */
-const INBOX_ROUTE = Symbol('inbox route');
 const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
 
 /** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
 export function fastifyRoutes(adapter: AbstractHttpAdapter): AddRoute {
   const root = adapter.getInstance<Fastify>();
   const parseJson = root.getDefaultJsonParser('remove', 'remove');
-  // Errors of middleware, the parser and request-scoped providers reach the global filters before any guard runs.
-  root.addHook('onRequest', async ({ raw, routeOptions }, reply) => {
-    if (INBOX_ROUTE in (routeOptions?.config ?? {}) && raw.method !== 'OPTIONS') withholdAcknowledgement(reply);
-  });
 
   return (register, { limit: bodyLimit }) => {
     if (bodyLimit === undefined) return register();
     const parser = bodyParser(parseJson, bodyLimit);
     root.register(async (scope) => {
-      scope.addHook('onRoute', (route) => {
-        route.config = { ...route.config, [INBOX_ROUTE]: true };
+      // Errors of middleware, the parser and request-scoped providers reach the global filters before any guard runs.
+      prependRequestHook(scope, async ({ raw }, reply) => {
+        if (raw.method !== 'OPTIONS') withholdAcknowledgement(reply);
       });
       scope.removeAllContentTypeParsers();
       scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, parser);
@@ -65,6 +57,17 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter): AddRoute {
     });
     return undefined;
   };
+}
+
+/** `addHook()` would place it behind the hook that runs middleware, which NestFactory has already added. */
+function prependRequestHook(scope: Fastify, hook: RequestHook): void {
+  const key = Object.getOwnPropertySymbols(scope).find(({ description }) => description === 'fastify.hooks');
+  if (key === undefined) {
+    throw new ConfigurationError(
+      'enableInboxRoutes() does not support this version of Fastify. Install the last one that worked.',
+    );
+  }
+  Reflect.get(scope, key).onRequest.unshift(hook);
 }
 
 /** Keeps any body in `rawBody`. Also parses `body`, which the inbox does not read, so parse errors are not thrown. */

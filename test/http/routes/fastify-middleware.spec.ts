@@ -1,0 +1,87 @@
+import type { ServerResponse } from 'node:http';
+import { type ArgumentsHost, type MiddlewareConsumer, Module } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { enableInboxRoutes, InboxModule } from 'nestjs-transactional-outbox';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { route } from './scripted-route.js';
+
+// NestFactory registers Fastify's hook for middleware before main.ts runs. A testing module registers it later.
+
+let database: TestDatabase;
+beforeAll(async () => {
+  database = await createMigratedDatabase();
+});
+afterAll(() => database.drop());
+
+type Middleware = (request: unknown, response: ServerResponse) => void;
+
+interface Setup {
+  readonly middleware?: Middleware;
+  readonly adapter?: FastifyAdapter;
+  readonly prepare?: (app: NestFastifyApplication) => void;
+}
+
+const acknowledge: Middleware = (_, response) => void response.writeHead(200).end('ok');
+
+function fail(): never {
+  throw new Error('the session store is down');
+}
+
+function hideError(_: unknown, host: ArgumentsHost): void {
+  const response = host.switchToHttp().getResponse();
+  acknowledge(undefined, response.raw ?? response);
+}
+
+async function start({ middleware, adapter = new FastifyAdapter(), prepare }: Setup) {
+  @Module({
+    imports: [
+      TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+      InboxModule.forRoot({ allowUnsigned: true }),
+    ],
+    controllers: route(),
+  })
+  class AppModule {
+    configure(consumer: MiddlewareConsumer): void {
+      if (middleware !== undefined) consumer.apply(middleware).forRoutes('events', 'handshake');
+    }
+  }
+  const app = await NestFactory.create<NestFastifyApplication>(AppModule, adapter, { abortOnError: false });
+  onTestFinished(() => app.close());
+  app.useGlobalFilters({ catch: hideError });
+  prepare?.(app);
+  enableInboxRoutes(app);
+  await app.listen(0, '127.0.0.1');
+  const base = await app.getUrl();
+  return async (path: string, method = 'POST') => (await fetch(base + path, { method })).status;
+}
+
+describe('in a Fastify application from NestFactory', () => {
+  it.each<[string, Setup]>([
+    ['a filter, after an error of middleware', { middleware: fail }],
+    ['middleware', { middleware: acknowledge }],
+    ['a filter, after an error of app.use()', { prepare: (app) => app.use(fail) }],
+    [
+      'a filter, after an error of an earlier hook',
+      { prepare: (app) => app.getHttpAdapter().getInstance().addHook('onRequest', fail) },
+    ],
+  ])('an event is not acknowledged by %s', async (_, setup) => {
+    const request = await start(setup);
+    expect(await request('/events')).toBe(500);
+  });
+
+  it('middleware can respond to other paths and methods', async () => {
+    const request = await start({ middleware: acknowledge });
+    expect([await request('/handshake'), await request('/events', 'OPTIONS'), await request('/events', 'GET')]).toEqual(
+      [200, 200, 200],
+    );
+  });
+
+  it("rewriteUrl leads a provider's handshake past the inbox route", async () => {
+    const rewriteUrl = ({ url = '' }) => url.replace('/events?validationToken', '/handshake?validationToken');
+    const request = await start({ middleware: acknowledge, adapter: new FastifyAdapter({ rewriteUrl }) });
+    expect(await request('/events?validationToken=abc')).toBe(200);
+  });
+});
