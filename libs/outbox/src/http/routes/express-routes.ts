@@ -37,6 +37,8 @@ interface Express extends Record<Method, (path: unknown, middleware: RouteMiddle
 }
 
 const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
+/** The first layers of Express 4, without which a request has no `path`. */
+const EXPRESS_4_SETUP = /^(query|expressInit)$/;
 
 /** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
 export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplication): AddRoute {
@@ -48,13 +50,27 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   const bodies = new InboxBodies(adapter, predictor);
   let hasInboxRoute = false;
 
+  function insertBefore(isPlace: (layer: Layer) => boolean, middleware: RouteMiddleware): void {
+    const position = stack.findIndex(isPlace);
+    express.use(middleware);
+    stack.splice(position, 0, ...stack.splice(-1));
+  }
+
   return (register, { method, path, handler, limit }) => {
     let endpoint: Endpoint | undefined;
     if (limit !== undefined && !hasInboxRoute) {
       hasInboxRoute = true;
-      const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)));
-      express.use((request, response, next) => bodies.readIfExpected(request, response, next));
-      stack.splice(position, 0, ...stack.splice(-1));
+      insertBefore(
+        (layer) => !EXPRESS_4_SETUP.test(declaredName(layer.name)),
+        (request, response, next) => {
+          if (predictor.inboxRoutesAt(request).length > 0) withholdIfPredicted(predictor, request, response);
+          next();
+        },
+      );
+      insertBefore(
+        (layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)),
+        (request, response, next) => bodies.readIfExpected(request, response, next),
+      );
     }
     if (limit !== undefined) {
       express[method](path, (request, response, next) => bodies.readIfUnexpected(endpoint, request, response, next));
@@ -65,9 +81,21 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   };
 }
 
-type ExpressRequest = IncomingMessage & Request & RoutedRequest;
+type ExpressRequest = IncomingMessage & Request & RoutedRequest & { readonly baseUrl?: string };
 type Next = (error?: unknown) => void;
 type RouteMiddleware = (request: ExpressRequest, response: ServerResponse, next: Next) => void;
+
+/** Withholds a 2xx status if the request, as middleware has left it by then, would reach an inbox route. */
+function withholdIfPredicted(predictor: RoutePredictor, request: ExpressRequest, response: ServerResponse): void {
+  if (request.method === 'OPTIONS') return;
+  const outerLength = request.baseUrl?.length;
+  withholdAcknowledgement(response, () => {
+    // While mounted middleware runs, Express moves the start of the path to `baseUrl`.
+    const mount = request.baseUrl?.slice(outerLength) ?? '';
+    const path = mount !== '' && request.path === '/' ? mount : mount + request.path;
+    return predictor.predict(Object.create(request, { path: { value: path } }))?.limit !== undefined;
+  });
+}
 
 /** Reads the bodies of requests for inbox routes, and leaves other requests to the application's parsers. */
 class InboxBodies {
@@ -94,10 +122,7 @@ class InboxBodies {
   /** Middleware may still change the version or the host to that of an inbox route. */
   private prepareForChange(limit: number, request: ExpressRequest, response: ServerResponse): void {
     this.copies.set(request, copyOfBody(request, limit));
-    if (request.method === 'OPTIONS') return;
-    // Express shortens the path while mounted middleware runs.
-    const withWholePath: ExpressRequest = Object.create(request, { path: { value: request.path } });
-    withholdAcknowledgement(response, () => this.predictor.predict(withWholePath)?.limit !== undefined);
+    withholdIfPredicted(this.predictor, request, response);
   }
 
   /** A request still reaches an inbox route if middleware changes its version or its host. */

@@ -1,6 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { type ArgumentsHost, type MiddlewareConsumer, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { enableInboxRoutes, InboxModule } from 'nestjs-transactional-outbox';
@@ -8,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { route } from './scripted-route.js';
 
-// NestFactory registers Fastify's hook for middleware before main.ts runs. A testing module registers it later.
+// These tests use NestFactory, which registers Fastify's hook for middleware before main.ts runs. A testing module registers it later.
 
 let database: TestDatabase;
 beforeAll(async () => {
@@ -20,7 +21,7 @@ type Middleware = (request: unknown, response: ServerResponse) => void;
 
 interface Setup {
   readonly middleware?: Middleware;
-  readonly adapter?: FastifyAdapter;
+  readonly adapter?: FastifyAdapter | ExpressAdapter;
   readonly prepare?: (app: NestFastifyApplication) => void;
 }
 
@@ -83,5 +84,40 @@ describe('in a Fastify application from NestFactory', () => {
     const rewriteUrl = ({ url = '' }) => url.replace('/events?validationToken', '/handshake?validationToken');
     const request = await start({ middleware: acknowledge, adapter: new FastifyAdapter({ rewriteUrl }) });
     expect(await request('/events?validationToken=abc')).toBe(200);
+  });
+});
+
+describe('on Express, middleware that is added before enableInboxRoutes()', () => {
+  const startWith = (prepare: Setup['prepare']) => start({ adapter: new ExpressAdapter(), prepare });
+
+  it.each<[string, Setup['prepare']]>([
+    ['by responding', (app) => app.use(acknowledge)],
+    ['by responding, if it is mounted at the path', (app) => app.use('/events', acknowledge)],
+    ['through a filter', (app) => app.use(fail)],
+    ['through a filter, if it is mounted at the path', (app) => app.use('/events', fail)],
+    ['through a filter, if CORS rejects the origin', (app) => app.enableCors({ origin: fail })],
+  ])('cannot acknowledge an event %s', async (_, prepare) => {
+    const request = await startWith(prepare);
+    expect(await request('/events')).toBe(500);
+  });
+
+  it('can respond to other paths and methods', async () => {
+    const request = await startWith((app) => app.use(acknowledge));
+    expect([await request('/handshake'), await request('/events', 'OPTIONS'), await request('/events', 'GET')]).toEqual(
+      [200, 200, 200],
+    );
+  });
+
+  it('can lead a request to another path', async () => {
+    const rewrite = (request: { url: string }, _: unknown, next: () => void) => {
+      request.url = '/handshake';
+      next();
+    };
+    const request = await start({
+      adapter: new ExpressAdapter(),
+      middleware: acknowledge,
+      prepare: (app) => app.use(rewrite),
+    });
+    expect(await request('/events')).toBe(200);
   });
 });
