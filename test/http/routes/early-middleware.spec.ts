@@ -90,34 +90,30 @@ describe('in a Fastify application from NestFactory', () => {
 describe('on Express, middleware that is added before enableInboxRoutes()', () => {
   const startWith = (prepare: Setup['prepare']) => start({ adapter: new ExpressAdapter(), prepare });
 
-  it.each<[string, Setup['prepare']]>([
-    ['by responding', (app) => app.use(acknowledge)],
-    ['by responding, if it is mounted at the path', (app) => app.use('/events', acknowledge)],
-    ['through a filter', (app) => app.use(fail)],
-    ['through a filter, if it is mounted at the path', (app) => app.use('/events', fail)],
-    ['through a filter, if CORS rejects the origin', (app) => app.enableCors({ origin: fail })],
-  ])('cannot acknowledge an event %s', async (_, prepare) => {
+  function stripPrefix(request: { url: string }, _: unknown, next: () => void): void {
+    request.url = request.url.replace('/api', '');
+    next();
+  }
+
+  it.each<[string, Setup['prepare'], string]>([
+    ['at every path', (app) => app.use(fail), '/events'],
+    ['at the path where it is mounted', (app) => app.use('/events', fail), '/events'],
+    ['in CORS', (app) => app.enableCors({ origin: fail }), '/events'],
+    ['after a change of the path', (app) => app.use(stripPrefix).use(fail), '/api/events'],
+  ])('fails %s, and no filter can acknowledge the event', async (_, prepare, path) => {
     const request = await startWith(prepare);
-    expect(await request('/events')).toBe(500);
+    expect(await request(path)).toBe(500);
   });
 
-  it('can respond to other paths and methods', async () => {
-    const request = await startWith((app) => app.use(acknowledge));
+  it("keeps the filter's status at other paths and methods", async () => {
+    const request = await startWith((app) => app.use(fail));
     expect([await request('/handshake'), await request('/events', 'OPTIONS'), await request('/events', 'GET')]).toEqual(
       [200, 200, 200],
     );
   });
 
-  it('can lead a request to another path', async () => {
-    const rewrite = (request: { url: string }, _: unknown, next: () => void) => {
-      request.url = '/handshake';
-      next();
-    };
-    const request = await start({
-      adapter: new ExpressAdapter(),
-      middleware: acknowledge,
-      prepare: (app) => app.use(rewrite),
-    });
+  it('can serve a request at the path of an inbox route, as a proxy does', async () => {
+    const request = await startWith((app) => app.use('/events', acknowledge));
     expect(await request('/events')).toBe(200);
   });
 });

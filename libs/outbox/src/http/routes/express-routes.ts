@@ -30,15 +30,13 @@ interface Router {
 }
 
 interface Express extends Record<Method, (path: unknown, middleware: RouteMiddleware) => void> {
-  use(middleware: RouteMiddleware): void;
+  use(middleware: RouteMiddleware | ErrorMiddleware): void;
   /** The router in Express 4, where reading `router` throws. */
   readonly _router?: Router;
   readonly router: Router;
 }
 
 const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
-/** The first layers of Express 4, without which a request has no `path`. */
-const EXPRESS_4_SETUP = /^(query|expressInit)$/;
 
 /** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
 export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplication): AddRoute {
@@ -50,27 +48,19 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   const bodies = new InboxBodies(adapter, predictor);
   let hasInboxRoute = false;
 
-  function insertBefore(isPlace: (layer: Layer) => boolean, middleware: RouteMiddleware): void {
-    const position = stack.findIndex(isPlace);
-    express.use(middleware);
-    stack.splice(position, 0, ...stack.splice(-1));
-  }
-
   return (register, { method, path, handler, limit }) => {
     let endpoint: Endpoint | undefined;
     if (limit !== undefined && !hasInboxRoute) {
       hasInboxRoute = true;
-      insertBefore(
-        (layer) => !EXPRESS_4_SETUP.test(declaredName(layer.name)),
-        (request, response, next) => {
-          if (predictor.inboxRoutesAt(request).length > 0) withholdIfPredicted(predictor, request, response);
-          next();
-        },
-      );
-      insertBefore(
-        (layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)),
-        (request, response, next) => bodies.readIfExpected(request, response, next),
-      );
+      express.use(((request, response, next) =>
+        bodies.readIfExpected(request, response, next)) satisfies RouteMiddleware);
+      moveLastBefore(stack, (layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)));
+      // An error of earlier middleware skips that layer on its way to the global filters.
+      express.use(((error, request, response, next) => {
+        withholdIfPredicted(predictor, request, response);
+        next(error);
+      }) satisfies ErrorMiddleware);
+      moveLastBefore(stack, (layer) => layer === marker);
     }
     if (limit !== undefined) {
       express[method](path, (request, response, next) => bodies.readIfUnexpected(endpoint, request, response, next));
@@ -81,20 +71,21 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   };
 }
 
-type ExpressRequest = IncomingMessage & Request & RoutedRequest & { readonly baseUrl?: string };
+type ExpressRequest = IncomingMessage & Request & RoutedRequest;
 type Next = (error?: unknown) => void;
 type RouteMiddleware = (request: ExpressRequest, response: ServerResponse, next: Next) => void;
+type ErrorMiddleware = (error: unknown, ...rest: Parameters<RouteMiddleware>) => void;
 
-/** Withholds a 2xx status if the request, as middleware has left it by then, would reach an inbox route. */
+function moveLastBefore(stack: Layer[], isPlace: (layer: Layer) => boolean): void {
+  stack.splice(stack.findIndex(isPlace), 0, ...stack.splice(-1));
+}
+
+/** Withholds a 2xx status if the request would reach an inbox route when the status is written. */
 function withholdIfPredicted(predictor: RoutePredictor, request: ExpressRequest, response: ServerResponse): void {
   if (request.method === 'OPTIONS') return;
-  const outerLength = request.baseUrl?.length;
-  withholdAcknowledgement(response, () => {
-    // While mounted middleware runs, Express moves the start of the path to `baseUrl`.
-    const mount = request.baseUrl?.slice(outerLength) ?? '';
-    const path = mount !== '' && request.path === '/' ? mount : mount + request.path;
-    return predictor.predict(Object.create(request, { path: { value: path } }))?.limit !== undefined;
-  });
+  // Express shortens the path while mounted middleware runs.
+  const withWholePath: ExpressRequest = Object.create(request, { path: { value: request.path } });
+  withholdAcknowledgement(response, () => predictor.predict(withWholePath)?.limit !== undefined);
 }
 
 /** Reads the bodies of requests for inbox routes, and leaves other requests to the application's parsers. */
