@@ -37,6 +37,14 @@ it('on a custom server, accept() does nothing and deliverAgain() fails the attem
   expect(await database.query('select 1 from processed_events')).toEqual([]);
 });
 
+it('a handler without the inbox chooses the delay of a shared message', async () => {
+  const ordinary = controller('Metrics', on('orders'));
+  ordinary.work.mockImplementation((context) => context.deliverAgain(60_000));
+  const { server } = await startCustom({ controllers: [ordinary, inboxController('shipping', on('orders'))] });
+  await server.receive();
+  expect(server.delays).toEqual([60_000]);
+});
+
 it.skipIf(rabbitmq.mayLack).each<[string, (connection: AmqpConnection, message: ConsumeMessage) => unknown]>([
   ['returns a Nack', () => new Nack()],
   ['calls nack() on the channel', ({ channel }, message) => channel.nack(message)],
@@ -90,6 +98,46 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ', () => {
     await expect.poll(() => ordinary.work).toHaveBeenCalledTimes(2);
     expect(await committed()).toEqual(['shipping']);
     expect(shipping.work).toHaveBeenCalledOnce();
+  });
+
+  it('a handler without the inbox can send a shared message to the dead letter exchange', async () => {
+    const dead = await openRabbitmq();
+    const queue = await openRabbitmq();
+    const queueOptions = { deadLetterExchange: dead.place };
+    await queue.channel.deleteQueue(queue.place);
+    await queue.channel.assertQueue(queue.place, queueOptions);
+    await queue.channel.bindQueue(queue.place, queue.place, '#');
+    const ordinary = controller('Metrics', on('order.placed'));
+    ordinary.work.mockImplementation((context: RmqContext) =>
+      context.getChannelRef().nack(context.getMessage(), false, false),
+    );
+    const shipping = inboxController('shipping', on('order.placed'));
+    const { committed } = await startConsumer(queue.consumer({ queueOptions }), [ordinary, shipping]);
+    await publish(queue);
+    await expect.poll(dead.remaining).toBe(1);
+    expect(await committed()).toEqual(['shipping']);
+  });
+
+  it("a handler's signal aborts after its channel has closed, so that the redelivery can run", async () => {
+    const queue = await openRabbitmq();
+    const work = vi.fn().mockImplementationOnce(async ({ signal }: HandlerAttempt, context: RmqContext) => {
+      const aborted = once(signal, 'abort');
+      await context.getChannelRef().connection.close();
+      await aborted;
+    });
+    @Controller()
+    class Shipping {
+      @EventPattern<string>('order.placed')
+      @Inbox('shipping', PLACED)
+      onOrder(@InboxAttempt() attempt: HandlerAttempt, @Ctx() context: RmqContext) {
+        return work(attempt, context);
+      }
+    }
+    const consumer = queue.consumer({ socketOptions: { reconnectTimeInSeconds: 0.1 } });
+    const { committed } = await startConsumer(consumer, [Shipping], { shutdownGraceMs: 10 });
+    await publish(queue);
+    await expect.poll(committed).toEqual(['shipping']);
+    expect(work).toHaveBeenCalledTimes(2);
   });
 
   it('a message that a subclass of the server has acknowledged on arrival is parked at its first failure', async () => {

@@ -12,6 +12,7 @@ export const TRANSPORT = Symbol('custom');
 /** A custom server as the manual describes it. */
 export class CustomServer extends Server {
   override transportId = TRANSPORT;
+  readonly delays: number[] = [];
   private readonly closing = new AbortController();
   listen = (callback: () => void) => callback();
   close = () => this.closing.abort();
@@ -24,7 +25,10 @@ export class CustomServer extends Server {
       signal: this.closing.signal,
       getMessage: () => ({ source: 'a test', contentType: '', headers: {}, body: Buffer.from(body) }),
       accept: async () => void told.push('accept'),
-      deliverAgain: async () => void told.push('deliver again'),
+      deliverAgain: async (delayMs: number) => {
+        this.delays.push(delayMs);
+        told.push('deliver again');
+      },
     };
     const result = await this.getHandlerByPattern(pattern)?.(JSON.parse(body), context);
     await lastValueFrom(this.transformToObservable(result), { defaultValue: undefined });

@@ -19,7 +19,7 @@ export class AttemptWatch {
   private readonly rejected = new Set<GuardedHandler>();
   private givenSignal: AbortSignal | undefined;
 
-  /** @param closing of the message's server, which a standalone microservice closes before its modules. */
+  /** @param closing of the message's channel or server, which a standalone microservice closes before its modules. */
   constructor(
     private readonly inbox: InboxServices,
     private readonly closing?: AbortSignal,

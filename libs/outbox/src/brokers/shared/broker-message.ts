@@ -18,14 +18,14 @@ export type SettlementRequest = 'accept' | 'deliver-again' | 'discard';
 /** Receives the calls with which application code tries to settle a message. None of them reaches the broker. */
 export interface Reservation {
   readonly health: ConsumerHealth;
-  noteRequest(request: SettlementRequest): void;
+  noteRequest(request: SettlementRequest, delayMs?: number): void;
   /** Replaces the `signal` of the message's context. */
   takeSignal(): AbortSignal;
 }
 
 /**
  * One message as its broker sees it, for all of its handlers. Each broker's adapter implements it. Exactly one of `accept`,
- * `deliverAgain` and `handOver` is called; a broker without acknowledgements has none of them.
+ * `discard`, `deliverAgain` and `handOver` is called; a broker without acknowledgements has none of them.
  */
 export interface BrokerMessage {
   /** For logs, for example `RabbitMQ`. */
@@ -59,6 +59,8 @@ export interface BrokerMessage {
   reserve?(reservation: Reservation): void;
 
   accept?(): void | Promise<void>;
+  /** Rejects the message without a redelivery. Only for a broker on which application code can ask for that. */
+  discard?(): void;
   deliverAgain?(delayMs: number): void | Promise<void>;
   /**
    * Returns the message for another process, because this process is shutting down or no longer owns the message.
@@ -185,7 +187,7 @@ export const settlingAdapter: BrokerAdapter = {
             reservation.noteRequest('accept');
           },
           deliverAgain: async (delayMs: number) =>
-            isSettling ? deliverAgain(delayMs) : reservation.noteRequest('deliver-again'),
+            isSettling ? deliverAgain(delayMs) : reservation.noteRequest('deliver-again', delayMs),
           get signal(): AbortSignal | undefined {
             return isSettling ? signal : signal && reservation.takeSignal();
           },

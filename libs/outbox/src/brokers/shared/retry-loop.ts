@@ -61,7 +61,7 @@ export class RetryLoop implements Sender {
   private isInOutage = false;
   private releaseSlots: (() => void)[] = [];
   /** The first request of a handler without the inbox that shares the message. */
-  private othersRequest: SettlementRequest | undefined;
+  private othersRequest: { readonly kind: SettlementRequest; readonly delayMs: number | undefined } | undefined;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
@@ -78,13 +78,13 @@ export class RetryLoop implements Sender {
   ) {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
-    this.attempts = new AttemptWatch(this.inbox, broker.closing);
+    this.attempts = new AttemptWatch(this.inbox, broker.revoked ?? broker.closing);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.poisonDetector = new PoisonMessageDetector(broker, handlers[0]);
     this.reservation = {
       health: this.inbox.health,
-      noteRequest: (request) => this.noteRequest(request),
+      noteRequest: (request, delayMs) => this.noteRequest(request, delayMs),
       takeSignal: () => this.attempts.takeSignal(),
     };
   }
@@ -183,9 +183,9 @@ export class RetryLoop implements Sender {
     return this.handlers.some(({ source }) => source !== undefined);
   }
 
-  private noteRequest(request: SettlementRequest): void {
+  private noteRequest(request: SettlementRequest, delayMs: number | undefined): void {
     const callers = this.callers();
-    if (callers.length === 0) this.othersRequest ??= request;
+    if (callers.length === 0) this.othersRequest ??= { kind: request, delayMs };
     else if (request !== 'accept') this.attempts.reject(callers);
   }
 
@@ -317,10 +317,11 @@ export class RetryLoop implements Sender {
     }
     const { broker, othersRequest } = this;
     // A redelivery runs only the handler that has asked for it, because the event is then a duplicate for the others.
-    const delayMs = this.inbox.options.retryAfterSeconds * 1000;
-    await trySettle(broker, () =>
-      othersRequest === 'deliver-again' ? broker.deliverAgain?.(delayMs) : broker.accept?.(),
-    );
+    const delayMs = othersRequest?.delayMs ?? this.inbox.options.retryAfterSeconds * 1000;
+    await trySettle(broker, () => {
+      if (othersRequest?.kind === 'deliver-again') return broker.deliverAgain?.(delayMs);
+      return othersRequest?.kind === 'discard' ? broker.discard?.() : broker.accept?.();
+    });
   }
 
   private handOver(): void | Promise<void> {

@@ -67,6 +67,11 @@ export class RabbitmqMessage implements BrokerMessage {
     this.channel.ack(this.message);
   }
 
+  discard(): void {
+    this.reservedOn?.release(this.message);
+    this.channel.nack(this.message, false, false);
+  }
+
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     setTimeout(() => {
