@@ -3,6 +3,7 @@ import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-even
 import type { HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { DeliveryError } from '../../core/support/errors.js';
+import type { BrokerMessage } from './broker-message.js';
 
 /** A handler has given up without throwing. */
 class GaveUpError extends DeliveryError {}
@@ -12,22 +13,25 @@ const AFTER_GRACE = new WeakMap<AbortSignal, AbortSignal>();
 
 /**
  * Rolls back a broker handler that has given up without throwing: application code has rejected its message, or it has
- * returned after its signal aborted. That signal aborts only when the grace period of a shutdown is over, because a
- * handler that has finished its work would otherwise repeat it.
+ * returned after its signal aborted. That signal aborts only a grace period after a shutdown begins or the message is
+ * revoked, because a handler that has finished its work would otherwise repeat it.
  */
 export class AttemptWatch {
   private readonly rejected = new Set<GuardedHandler>();
   private givenSignal: AbortSignal | undefined;
+  private revoked: AbortSignal | undefined;
 
-  /** @param closing of the message's channel or server, which a standalone microservice closes before its modules. */
+  /** A standalone microservice closes its server before its modules, so that also counts as a shutdown. */
   constructor(
     private readonly inbox: InboxServices,
-    private readonly closing?: AbortSignal,
+    private readonly broker: Pick<BrokerMessage, 'closing' | 'revoked'> = {},
   ) {}
 
-  /** Forgets the rejections of earlier attempts. */
+  /** Forgets the earlier attempts. One that begins after the message was revoked tests for an outage, and may finish. */
   begin(): void {
     this.rejected.clear();
+    this.givenSignal = undefined;
+    this.revoked = this.broker.revoked?.aborted ? undefined : this.broker.revoked;
   }
 
   /** Has no effect on a handler that has already returned. */
@@ -38,7 +42,7 @@ export class AttemptWatch {
   /** A handler that never asks for the signal may finish at any time. */
   takeSignal(): AbortSignal {
     const { shutdown, options } = this.inbox;
-    this.givenSignal ??= afterGrace(shutdown.signalWith(this.closing), options.shutdownGraceMs);
+    this.givenSignal ??= afterGrace(shutdown.signalWith(this.revoked ?? this.broker.closing), options.shutdownGraceMs);
     return this.givenSignal;
   }
 

@@ -78,7 +78,7 @@ export class RetryLoop implements Sender {
   ) {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
-    this.attempts = new AttemptWatch(this.inbox, broker.revoked ?? broker.closing);
+    this.attempts = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.poisonDetector = new PoisonMessageDetector(broker, handlers[0]);

@@ -141,7 +141,7 @@ class BrokerRequest implements Sender {
     private readonly handler: GuardedHandler,
     private readonly noteSkip: NoteSkip,
   ) {
-    const attempts = new AttemptWatch(handler.inbox, broker.closing);
+    const attempts = new AttemptWatch(handler.inbox, broker);
     this.attempts = attempts;
     this.apply = attempts.apply;
     this.message = new InboundMessage(handler, this);
