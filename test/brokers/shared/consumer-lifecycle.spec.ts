@@ -79,6 +79,24 @@ describe.skipIf(rabbitmq.mayLack)('a consumer in a hybrid application', () => {
     await expect.poll(health, PATIENT).toEqual({ status: 'down', reasons: ['not receiving'], ignored: 0 });
   });
 
+  it('closes while it replaces its connection', async () => {
+    const { app, queue } = await createHybrid();
+    await app.init();
+    await app.startAllMicroservices();
+    const server = Object(app.getMicroservices()[0]).serverInstance;
+    const { connection } = server.server;
+    const closeConnection = connection.close.bind(connection);
+    const closed = new Promise((resolve) => {
+      connection.close = () => {
+        connection.close = closeConnection;
+        queueMicrotask(() => resolve(server.close()));
+        return closeConnection();
+      };
+    });
+    await queue.channel.deleteQueue(queue.name);
+    await expect(closed).resolves.toBeUndefined();
+  });
+
   it('closes during a database outage and leaves the message with the broker', async () => {
     const { app, database, queue } = await createHybrid(undefined, { retryAfterSeconds: 1 });
     await app.init();

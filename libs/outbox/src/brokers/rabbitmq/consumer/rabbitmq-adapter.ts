@@ -30,7 +30,7 @@ interface RabbitmqServer extends SubscribingServer, SelectingServer {
   nackOnInternalError?(handler: unknown, context: { getPattern(): string }): unknown;
 }
 
-/** Nest's RabbitMQ server. It wraps the deserializer, `handleEvent`, `setupChannel` and the methods that discard a message. */
+/** Nest's RabbitMQ server. It wraps the deserializer, `handleEvent`, `setupChannel`, `close` and the methods that discard a message. */
 export const rabbitmqAdapter: BrokerAdapter = {
   messageOf: (context) =>
     'getChannelRef' in context && 'getMessage' in context ? new RabbitmqMessage(context as RabbitmqContext) : undefined,

@@ -8,6 +8,11 @@ import { prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
 
+interface Connection {
+  close(): Promise<void>;
+  once(event: 'close', listener: () => void): unknown;
+}
+
 /** The members of Nest's `ServerRMQ` that set up its subscription. */
 export interface SubscribingServer {
   readonly queue: string;
@@ -16,7 +21,8 @@ export interface SubscribingServer {
     readonly queueOptions?: { readonly noAssert?: boolean };
     readonly prefetchCount?: number;
   };
-  readonly server: { readonly connection?: { close(): Promise<void> } } | null;
+  readonly server: { readonly connection?: Connection } | null;
+  close(): unknown;
   setupChannel(channel: Channel, onReady: () => void): Promise<unknown>;
 }
 
@@ -28,7 +34,17 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   const logger = new Logger('Inbox');
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
+  let disconnecting: Promise<void> | undefined;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
+
+  // Nest's `close` rejects while the connection is closing, which would end the application's shutdown.
+  wrapRequiredMethod(
+    server,
+    'close',
+    (close) =>
+      (...args) =>
+        disconnecting?.then(() => close(...args)) ?? close(...args),
+  );
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
@@ -38,7 +54,7 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
     const reconnect = (reason: string): void => {
       problem = reason;
       logger.error(logLine('RabbitMQ subscription lost, reconnecting', { queue: server.queue, reason }));
-      connection?.close().catch(() => undefined); // Already closed; the connection manager reconnects either way.
+      if (connection !== undefined) disconnecting = disconnect(connection, disconnecting);
     };
     channel.on('cancel', () => reconnect('the broker cancelled the consumer'));
     channel.on('close', () => {
@@ -65,6 +81,15 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
       if (!closed.aborted) onError(error);
       return undefined;
     }
+  });
+}
+
+/** The connection manager then reconnects. @param earlier a previous call, which may still be closing this connection. */
+function disconnect(connection: Connection, earlier: Promise<void> | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    // `close()` never settles if the socket breaks first, and rejects if the connection is closed or closing.
+    connection.once('close', () => resolve());
+    connection.close().catch(() => resolve(earlier));
   });
 }
 
