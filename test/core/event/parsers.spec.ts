@@ -138,7 +138,7 @@ describe('an envelope', () => {
       deepStrictEqual(read(message.body, Object.fromEntries(entries)), { ...event.envelope, source: '/a' });
     }));
 
-  it('is read back unchanged from a Debezium record', () =>
+  it('is read back from a Debezium record as an ordered event', () =>
     forAll(envelopes, ({ envelope }) => {
       const record = contentOf({
         key: Buffer.from(envelope.aggregateId),
@@ -153,7 +153,7 @@ describe('an envelope', () => {
           eventHeaders: JSON.stringify(envelope.headers),
         },
       });
-      deepStrictEqual(read(record.body, record.headers), { ...envelope, source: 'a queue' });
+      deepStrictEqual(read(record.body, record.headers), { ...envelope, source: 'a queue', isOrdered: true });
     }));
 
   it('with an arbitrary attribute is either read or rejected as malformed', () =>

@@ -185,6 +185,8 @@ function routedEvent({ headers, source }: RawMessage, id: string, payload: unkno
     aggregateType: headers.aggregateType,
     aggregateId: headers.aggregateId,
     sequence: parseSequence(headers.aggregateSequence),
+    // This header marks the library's event log, which Debezium publishes in commit order.
+    ...('eventHeaders' in headers && { isOrdered: true }),
     createdAt: parseTimestamp(headers.eventTime),
   };
 }

@@ -1,6 +1,7 @@
+import { Redis } from 'ioredis';
 import { InboxService, NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { byHand } from '../../../support/by-hand.js';
 import { publishOne } from '../../transport/transport-events.js';
@@ -63,4 +64,39 @@ describe.skipIf(REDIS.mayLack)('a parked event without a sequence', () => {
       expect(await effects()).toEqual(['a:2', 'a:1']);
     },
   );
+});
+
+describe.skipIf(REDIS.mayLack)('a parked record of Debezium', () => {
+  /** Parks the first of two records of one aggregate, and redrives it. Returns the effects. */
+  async function redriveFirst(headers: object, consumer = {}) {
+    const [queue, ledger] = [await REDIS.open(), await openLedger()];
+    const broken = new Set(['first']);
+    const work = (step: string): void => {
+      if (broken.delete(step)) throw new NonRetryableError('no address');
+    };
+    const service = await ledger.start(queue.consumer(), { work, consumer });
+    const client = new Redis(queue.url);
+    onTestFinished(() => client.disconnect());
+    for (const [index, step] of ['first', 'second'].entries()) {
+      const id = `01a2d2e4-b713-72cd-9542-a7274bbef76${index}`;
+      const record = { id, eventType: 'order.placed', aggregateType: 'order', aggregateId: 'a', ...headers };
+      await client.xadd(String(queue.name), '*', ...Object.entries(record).flat(), 'data', JSON.stringify({ step }));
+    }
+    const parked = service.get(ParkedMessageService);
+    await expect.poll(ledger.effects, PATIENT).toHaveLength(1);
+    await expect.poll(() => parked.list(), PATIENT).toHaveLength(1);
+    await parked.redrive();
+    return ledger.effects();
+  }
+
+  it('is not applied after a newer one of its aggregate', async () => {
+    expect(await redriveFirst({ eventHeaders: '{}' })).toEqual(['second']);
+  });
+
+  it.each([
+    ['its handler needs no order', { eventHeaders: '{}' }, { ordered: false }],
+    ['it comes from another outbox, whose ids need not ascend', {}, {}],
+  ])('is applied after a newer one if %s', async (_, headers, consumer) => {
+    expect(await redriveFirst(headers, consumer)).toEqual(['second', 'first']);
+  });
 });
