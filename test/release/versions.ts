@@ -1,7 +1,10 @@
+import { existsSync } from 'node:fs';
 import releases from './releases.json' with { type: 'json' };
 
-/** The only release whose programs must keep working. */
-export const LAST_RELEASE = String(releases.at(-1));
+/** The only release whose programs must keep working. A new release takes its place when those programs are deleted. */
+export const LAST_RELEASE = String(
+  releases.find((release) => existsSync(new URL(`${release}/library.mjs.gz`, import.meta.url))),
+);
 
 /** A folder of fixtures has the name of its version, except for these. */
 const NAMED_BY_COMMIT: Readonly<Record<string, string>> = {

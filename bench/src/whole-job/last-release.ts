@@ -1,12 +1,13 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { gunzipSync } from 'node:zlib';
 
 const FIXTURES = new URL('../../../test/release/', import.meta.url);
 
-/** The name of the last release's folder of fixtures. */
+/** The name of the first folder of fixtures that still has its release's library. */
 export function lastRelease(): string {
-  return JSON.parse(readFileSync(new URL('releases.json', FIXTURES), 'utf8')).at(-1);
+  const releases: string[] = JSON.parse(readFileSync(new URL('releases.json', FIXTURES), 'utf8'));
+  return String(releases.find((release) => existsSync(new URL(`${release}/library.mjs.gz`, FIXTURES))));
 }
 
 /** From now on, this process gets the last release when it imports the library or one of its subpaths. */

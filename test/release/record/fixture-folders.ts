@@ -9,8 +9,6 @@ export const WRITER = 'write-database.mjs';
 
 /** A release has one of these scripts only if it differs from that of the release before. */
 const SCRIPTS = ['outbox.sql', 'inbox.sql', 'webhooks.sql'];
-/** Only the last release has these files, which stand for its programs. */
-const OF_LAST_RELEASE = ['dispatcher.mjs.gz', 'library.mjs.gz', 'examples.json.gz', 'surface.txt'];
 
 /** That of the formatter. */
 const LINE_WIDTH = 120;
@@ -50,7 +48,7 @@ export class FixtureFolders {
       .filter((path) => existsSync(join(this.root, path)));
   }
 
-  /** Copies the files of `source` to the version's folder, and makes it the last release. A failure removes the copies. */
+  /** Copies the files of `source` to the version's folder, and appends it to the list. A failure removes the copies. */
   add(version: string, source: string): void {
     this.assertCanAdd(version);
     const folder = join(this.root, version);
@@ -64,9 +62,6 @@ export class FixtureFolders {
       const created = isNewFolder ? [folder] : names.map((name) => join(folder, name));
       for (const path of created) rmSync(path, { recursive: true, force: true });
       throw error;
-    }
-    for (const release of earlier) {
-      for (const name of OF_LAST_RELEASE) rmSync(join(this.root, release, name), { force: true });
     }
   }
 

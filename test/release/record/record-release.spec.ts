@@ -110,7 +110,7 @@ describe('adding the written files', () => {
     expect(readFileSync(join(repository, LIST), 'utf8')).toBe('["690a90cd", "0.9.0", "0.10.0"]\n');
   });
 
-  it('deletes the programs of the release before, and adds only the scripts that have changed', () => {
+  it('keeps the programs of the release before, and adds only the scripts that have changed', () => {
     write({
       'test/release/690a90cd/inbox.sql': 'same',
       'test/release/690a90cd/outbox.sql': 'old',
@@ -121,7 +121,7 @@ describe('adding the written files', () => {
     });
     add();
     const filesOf = (release: string) => readdirSync(join(repository, 'test/release', release)).sort();
-    expect(filesOf('0.9.0')).toEqual(['database.sql']);
+    expect(filesOf('0.9.0')).toEqual(['database.sql', 'library.mjs.gz']);
     expect(filesOf('0.10.0')).toEqual(['database.sql', 'library.mjs.gz', 'outbox.sql', 'write-database.mjs']);
   });
 
