@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { AttemptWatch } from '../../../libs/outbox/src/brokers/shared/attempt-watch.js';
 
-it('an attempt that begins after its channel has closed, to detect the end of an outage, is not aborted', async () => {
+it('an attempt that begins after its channel has closed, to detect the end of an outage, has its own grace period', async () => {
   const [shutdown, channel] = [new AbortController(), new AbortController()];
   const inbox = Object({
     shutdown: { signalWith: (other?: AbortSignal) => other ?? shutdown.signal },
@@ -17,6 +17,5 @@ it('an attempt that begins after its channel has closed, to detect the end of an
   attempts.begin();
   const signal = attempts.takeSignal();
   expect(signal.aborted).toBe(false);
-  shutdown.abort();
-  await once(signal, 'abort');
+  await expect.poll(() => signal.aborted).toBe(true);
 });

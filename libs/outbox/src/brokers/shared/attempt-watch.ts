@@ -27,11 +27,11 @@ export class AttemptWatch {
     private readonly broker: Pick<BrokerMessage, 'closing' | 'revoked'> = {},
   ) {}
 
-  /** Forgets the earlier attempts. One that begins after the message was revoked tests for an outage, and may finish. */
+  /** Forgets the earlier attempts. One that begins after the message was revoked tests for an outage, and has its own grace period. */
   begin(): void {
     this.rejected.clear();
     this.givenSignal = undefined;
-    this.revoked = this.broker.revoked?.aborted ? undefined : this.broker.revoked;
+    this.revoked = this.broker.revoked?.aborted ? AbortSignal.abort() : this.broker.revoked;
   }
 
   /** Has no effect on a handler that has already returned. */
