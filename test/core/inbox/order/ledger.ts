@@ -60,10 +60,11 @@ export async function openLedger(): Promise<Ledger> {
           @InboxEnvelope() { payload }: ReceivedEvent,
           @InboxTransaction() manager: EntityManager,
           @InboxAttempt() attempt: HandlerAttempt,
-        ): Promise<void> {
+        ): Promise<string> {
           const { step } = Object(payload);
           await work?.(step, attempt);
           await manager.query('insert into effects (step) values ($1)', [step]);
+          return step;
         }
       }
       const limits = { redeliveryBaseMs: 40, redeliveryCapMs: 100, retryAfterSeconds: 1, parkAfter: 1000 };

@@ -8,8 +8,12 @@ import { publishOne } from '../../transport/transport-events.js';
 import { REDIS } from './brokers.js';
 import { eventOf, openLedger } from './ledger.js';
 
-/** Sends unnumbered events with ascending ids, as an outbox does. The steps in `failing` are parked. */
-async function start(steps: readonly string[], failing: readonly string[], { isOrdered = true, consumer = {} } = {}) {
+/** Sends events with ascending ids and times, as an outbox does. The steps in `failing` are parked. */
+async function start(
+  steps: readonly string[],
+  failing: readonly string[],
+  { isOrdered = true, consumer = {}, numbered = [] as string[], emitted = steps } = {},
+) {
   const [queue, ledger] = [await REDIS.open(), await openLedger()];
   const broken = new Set(failing);
   const work = (step: string): void => {
@@ -17,12 +21,14 @@ async function start(steps: readonly string[], failing: readonly string[], { isO
   };
   const service = await ledger.start(queue.consumer(), { work, consumer });
   const parked = service.get(ParkedMessageService);
-  for (const [index, step] of steps.entries()) {
-    const event = eventOf(step);
+  for (const step of steps) {
+    const [event, index] = [eventOf(step), emitted.indexOf(step)];
+    const sequence = numbered.includes(step) ? event.envelope.sequence : undefined;
+    const createdAt = new Date(Date.UTC(2027, 0, 1, 0, 0, index));
     const id = `01a2d2e4-b713-72cd-9542-a7274bbef76${index}`;
     await publishOne(queue.transport, {
       ...event,
-      envelope: { ...event.envelope, id, sequence: undefined, isOrdered },
+      envelope: { ...event.envelope, id, sequence, createdAt, isOrdered },
     });
   }
   await expect.poll(ledger.effects, PATIENT).toHaveLength(steps.length - failing.length);
@@ -62,6 +68,36 @@ describe.skipIf(REDIS.mayLack)('a parked event without a sequence', () => {
       const { parked, effects } = await start(['a:1', 'a:2'], ['a:1'], options);
       await parked.redrive();
       expect(await effects()).toEqual(['a:2', 'a:1']);
+    },
+  );
+});
+
+describe.skipIf(REDIS.mayLack)('a parked event of an aggregate that has events with and without a sequence', () => {
+  it.each(['a:1', 'a:2'])('stays parked if a newer one has passed it and only %s is numbered', async (step) => {
+    const { parked, effects } = await start(['a:1', 'a:2'], ['a:1'], { numbered: [step] });
+    expect(await parked.redrive()).toEqual({ processed: [], failed: [expect.any(String)] });
+    expect(await parked.list()).toMatchObject([{ error: expect.stringMatching(/is stale.*--allow-out-of-order/) }]);
+    await parked.redrive({}, {}, { allowOutOfOrder: true });
+    expect(await effects()).toEqual(['a:2', 'a:1']);
+  });
+
+  it.each(['a:1', 'a:2'])('is redriven after an older one if only %s is numbered', async (step) => {
+    const { parked, effects } = await start(['a:1', 'a:2', 'b:3'], ['a:2'], { numbered: [step, 'b:3'] });
+    await parked.redrive();
+    expect(await effects()).toEqual(['a:1', 'b:3', 'a:2']);
+  });
+
+  it.each([{}, { keepResult: true }])(
+    'is redriven after one that has a lower sequence and a later id, with %j',
+    async (consumer) => {
+      const steps = ['a:1', 'a:2'];
+      const { parked, effects } = await start(steps, ['a:2'], {
+        consumer,
+        numbered: steps,
+        emitted: steps.toReversed(),
+      });
+      await parked.redrive();
+      expect(await effects()).toEqual(steps);
     },
   );
 });

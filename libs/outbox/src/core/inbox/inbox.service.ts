@@ -55,7 +55,8 @@ type Apply<T> = (manager: EntityManager, limits: RecordLimits, first?: FirstStat
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
   private readonly inFlight = new InFlight();
-  private readonly staleEvents: StaleEvents;
+  /** @internal */
+  readonly staleEvents: StaleEvents;
 
   constructor(
     private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,

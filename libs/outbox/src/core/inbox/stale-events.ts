@@ -71,6 +71,14 @@ export class StaleEvents {
       { problems: [`the event ${PARKING_REASONS[age]}. ${step}`] },
     );
   }
+
+  /** Names the aggregate's last applied numbered event, if that was created after this unnumbered one. */
+  async findNewerNumbered(manager: EntityManager, consumer: string, event: ReceivedEvent): Promise<string | undefined> {
+    const [aggregate, createdAtMs] = [aggregateOf(event), timeOf(event)];
+    if (event.sequence !== undefined || aggregate === undefined || createdAtMs === undefined) return undefined;
+    const applied = await this.store.lockPosition(manager, { consumer, aggregate });
+    return (applied.createdAtMs ?? createdAtMs) > createdAtMs ? `with sequence ${applied.sequence}` : undefined;
+  }
 }
 
 /** Undefined for a missing or invalid time. A caller of `process()` may pass the text of a parsed message. */
@@ -116,10 +124,10 @@ export function orderedAggregateOf(event: Partial<ReceivedEvent> | undefined): s
 }
 
 /**
- * The digest of the aggregate of an ordered event that has no position, if its handler can park events and cares for their order.
- * Only an outbox sends such events, so their ids ascend with time. A listener's events wait in the outbox instead.
+ * The digest of the aggregate of an ordered event, if its handler can park events and cares for their order.
+ * Only an outbox sends ordered events without a sequence, so their ids ascend with time. A listener's events wait in the outbox instead.
  */
-export function unnumberedAggregateOf(
+export function orderedAggregateDigest(
   {
     form,
     ordered,
@@ -128,7 +136,7 @@ export function unnumberedAggregateOf(
   event: ReceivedEvent,
 ): string | undefined {
   const caresForOrder = form === undefined && ordered !== false && onStale !== 'apply';
-  return caresForOrder && event.isOrdered && event.sequence === undefined ? aggregateDigest(event) : undefined;
+  return caresForOrder && keepsOrder(event) ? aggregateDigest(event) : undefined;
 }
 
 function aggregateOf({ source, aggregateType, aggregateId }: Partial<ReceivedEvent>): string | undefined {
