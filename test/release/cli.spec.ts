@@ -88,6 +88,16 @@ const STATES = {
     'held-by-backfill': Array(4).fill('delivered'),
     'hold-released': Array(3).fill('delivered'),
   },
+  '0.11.0': {
+    'partly-ordered': ['dead', 'dead', 'delivered', 'delivered', 'waiting', 'waiting'],
+    passed: ['dead', 'delivered'],
+    allowed: ['delivered', 'pending'],
+    'by-commit': ['pending', 'waiting'],
+    'ordered-later': Array(4).fill('scheduled'),
+    public: [],
+    'public-later': [],
+    missed: [],
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {

@@ -20,9 +20,9 @@ export const DATABASES: readonly ReleasedDatabase[] = [
   ...RELEASES.map((release) => ({ release, dump: 'database.sql' })),
   ...releasesSince('1187aa8').map((release) => ({ release, dump: 'partitioned.sql' })),
 ];
-/** One release for each combination of schema versions, with each of its dumps. */
+/** One release for each combination of schema versions before those of 0.11.0, with each of its dumps. */
 export const EACH_SCHEMA: readonly ReleasedDatabase[] = DATABASES.filter(
-  ({ release }) => !/^0[.][5-9][.]/.test(release),
+  ({ release }) => !/^0[.][5-9][.]/.test(release) && RELEASES.indexOf(release) <= RELEASES.indexOf('0.10.0'),
 );
 export const CHANGE = { by: 'operator', reason: 'upgrade' };
 

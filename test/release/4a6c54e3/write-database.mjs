@@ -27,7 +27,7 @@ library.OutboxEvent('invoice.paid', { aggregate: 'invoice', aggregateId: 'id' })
 
 const price = z.object({ id: z.string(), cents: z.number().transform((euros) => euros * 100), at: z.coerce.date() });
 class Priced extends library.eventSchema(price) {}
-library.OutboxEvent('item.priced', { aggregate: 'item', aggregateId: 'id' })(Priced);
+library.OutboxEvent('item.priced', { aggregate: 'item', aggregateId: 'id', parsed: false })(Priced);
 
 class Provider {
   async receive() {
