@@ -95,7 +95,7 @@ describe('the outbox CLI', { timeout: 180_000 }, () => {
       const preview = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--dry-run'], { APP: 'yes' });
       expect(preview.out).toContain('whose dispatcher and consumers also run');
       const { code, out } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes'], { APP: 'yes' });
-      expect([code, out]).toEqual([1, expect.stringMatching(/^1 processed, 1 failed again. .*outbox inbox parked/)]);
+      expect([code, out]).toEqual([1, expect.stringMatching(/^1 processed, 1 failed again. .*outbox failures/)]);
       expect([await effects(), await parked()]).toEqual([1, 1]);
       expect(await database.query('select action, affected from processed_events_operation')).toEqual([
         { action: 'inbox-redrive', affected: 1 },

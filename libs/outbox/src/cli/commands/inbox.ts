@@ -61,7 +61,7 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
       const { processed, failed } = result;
       return {
         data: result,
-        text: `${processed.length} processed${failed.length === 0 ? '' : `, ${failed.length} failed again. For the reasons, run \`${commandLine(['inbox', 'parked'], {}, options)}\``}.`,
+        text: `${processed.length} processed${failed.length === 0 ? '' : `, ${failed.length} failed again. For the reasons, run \`${commandLine(['failures'], {}, options)}\``}.`,
         hasProblem: failed.length > 0,
       };
     } finally {
