@@ -125,17 +125,20 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
 
   describe('are compared with the newer events of their aggregates', () => {
     const digestOf = (aggregate: string): string => aggregate.repeat(64);
-    const record = (consumer: string, id: string, aggregate: string, at = '2020-01-01T00:00:00.000Z') =>
+    const record = (consumer: string, id: string, aggregate: string, at = '2020-01-01T00:00:00.000Z', producer = '') =>
       dataSource.query(`insert into processed_events (consumer_name, event_id, event_type, content_digest, aggregate_digest, processed_at)
-        values ('${consumer}', '${id}', 'order.placed', ${kind === 'sqlite' ? 'zeroblob(32)' : "sha256('')"}, '${digestOf(aggregate)}', '${at}')`);
+        values ('${consumer}', '${id}', 'order.placed', ${kind === 'sqlite' ? 'zeroblob(32)' : "sha256('')"}, '${digestOf(aggregate)}${producer}', '${at}')`);
 
     /** Parks the event `a5` of aggregate `a`, and so on. */
     async function parkAll(...ids: string[]): Promise<(id: string) => Promise<string | undefined>> {
       for (const id of ids)
         await store.park({ ...FAILURE, messageId: id, aggregateDigest: digestOf(id.charAt(0)) }, MESSAGE);
       const find = store.newerEventFinder((await store.keys({})).map(({ id }) => id));
-      return (messageId) =>
-        find(dataSource.manager, { consumer: 'shipping', messageId }, digestOf(messageId.charAt(0)));
+      return (messageId) => {
+        const aggregate = digestOf(messageId.charAt(0));
+        const comparable = [`${aggregate} 1`, `${aggregate} 1#`, aggregate] as const;
+        return find(dataSource.manager, { consumer: 'shipping', messageId }, { aggregate, comparable });
+      };
     }
     beforeEach(() => dataSource.query('delete from processed_events'));
 
@@ -147,6 +150,17 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
       expect(await newerThan('a5')).toBe('a6');
       for (const id of ['a7', 'b5', 'c5']) expect(await newerThan(id)).toBeUndefined();
     });
+
+    it.each(['2020-01-01T00:00:00.000Z', '2999-01-01T00:00:00.000Z'])(
+      'of the same producer, processed at %s',
+      async (at) => {
+        const newerThan = await parkAll('a5', 'b5');
+        await record('shipping', 'a6', 'a', at, ' 1#');
+        await record('shipping', 'a7', 'a', at, ' 2');
+        await record('shipping', 'b6', 'b', at, ' 2');
+        expect([await newerThan('a5'), await newerThan('b5')]).toEqual(['a6', undefined]);
+      },
+    );
 
     it('in one scan of the old records, and with those that are added during the redrive', async () => {
       const newerThan = await parkAll('a5', 'b5', 'c5');

@@ -1,5 +1,6 @@
 import { Redis } from 'ioredis';
 import { InboxService, NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
@@ -8,11 +9,11 @@ import { publishOne } from '../../transport/transport-events.js';
 import { REDIS } from './brokers.js';
 import { eventOf, openLedger } from './ledger.js';
 
-/** Sends events with ascending ids and times, as an outbox does. The steps in `failing` are parked. */
+/** Sends events with ascending ids in one millisecond, as an outbox does for an array. The steps in `failing` are parked. */
 async function start(
   steps: readonly string[],
   failing: readonly string[],
-  { isOrdered = true, consumer = {}, numbered = [] as string[], emitted = steps } = {},
+  { isOrdered = true, consumer = {}, numbered = [] as string[], emitted = steps, foreign = [] as string[] } = {},
 ) {
   const [queue, ledger] = [await REDIS.open(), await openLedger()];
   const broken = new Set(failing);
@@ -21,12 +22,14 @@ async function start(
   };
   const service = await ledger.start(queue.consumer(), { work, consumer });
   const parked = service.get(ParkedMessageService);
+  const other = new RedisStreamsTransport({ redis: queue.url, stream: () => String(queue.name), source: '/other' });
+  onTestFinished(() => other.close());
   for (const step of steps) {
     const [event, index] = [eventOf(step), emitted.indexOf(step)];
     const sequence = numbered.includes(step) ? event.envelope.sequence : undefined;
-    const createdAt = new Date(Date.UTC(2027, 0, 1, 0, 0, index));
+    const createdAt = new Date('2027-01-01');
     const id = `01a2d2e4-b713-72cd-9542-a7274bbef76${index}`;
-    await publishOne(queue.transport, {
+    await publishOne(foreign.includes(step) ? other : queue.transport, {
       ...event,
       envelope: { ...event.envelope, id, sequence, createdAt, isOrdered },
     });
@@ -86,6 +89,15 @@ describe.skipIf(REDIS.mayLack)('a parked event of an aggregate that has events w
     await parked.redrive();
     expect(await effects()).toEqual(['a:1', 'b:3', 'a:2']);
   });
+
+  it.each([[[]], [['a:1']], [['a:2']]])(
+    'is redriven after one of another producer if %j is numbered',
+    async (numbered) => {
+      const { parked, effects } = await start(['a:1', 'a:2'], ['a:1'], { numbered, foreign: ['a:2'] });
+      await parked.redrive();
+      expect(await effects()).toEqual(['a:2', 'a:1']);
+    },
+  );
 
   it.each([{}, { keepResult: true }])(
     'is redriven after one that has a lower sequence and a later id, with %j',

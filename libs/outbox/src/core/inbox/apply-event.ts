@@ -14,7 +14,7 @@ import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../sup
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxResult } from './inbox-message.js';
-import { orderedAggregateDigest } from './stale-events.js';
+import { orderDigests } from './order-digests.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
 export interface HandlerInput {
@@ -39,8 +39,7 @@ export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => 
   // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
   const work = async (manager: EntityManager): Promise<unknown> =>
     call({ manager, instance: await instanceFor(handler, event), envelope: event });
-  // A numbered event leaves its position instead, because its id need not ascend with its sequence.
-  const aggregateDigest = event.sequence === undefined ? orderedAggregateDigest(handler, event) : undefined;
+  const aggregateDigest = orderDigests(handler, event)?.own;
   return inbox.service.process({ consumer, event, keepResult, onStale, aggregateDigest, isDelivery: true }, work, {
     signal,
     method: handler,

@@ -55,8 +55,7 @@ type Apply<T> = (manager: EntityManager, limits: RecordLimits, first?: FirstStat
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
   private readonly inFlight = new InFlight();
-  /** @internal */
-  readonly staleEvents: StaleEvents;
+  private readonly staleEvents: StaleEvents;
 
   constructor(
     private readonly context: Pick<TransactionContext, 'run' | 'current' | 'isActive' | 'rejectIfRolledBack'>,

@@ -6,9 +6,9 @@ import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../sup
 import { logLine } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
-import type { InboxMessage, StalePolicy } from './inbox-message.js';
+import type { InboxMessage } from './inbox-message.js';
 import type { AppliedPosition } from './store/applied-position.js';
-import { aggregateDigest, type InboxStore } from './store/inbox-store.js';
+import type { InboxStore } from './store/inbox-store.js';
 
 const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
   older: 'is stale',
@@ -71,14 +71,6 @@ export class StaleEvents {
       { problems: [`the event ${PARKING_REASONS[age]}. ${step}`] },
     );
   }
-
-  /** Names the aggregate's last applied numbered event, if that was created after this unnumbered one. */
-  async findNewerNumbered(manager: EntityManager, consumer: string, event: ReceivedEvent): Promise<string | undefined> {
-    const [aggregate, createdAtMs] = [aggregateOf(event), timeOf(event)];
-    if (event.sequence !== undefined || aggregate === undefined || createdAtMs === undefined) return undefined;
-    const applied = await this.store.lockPosition(manager, { consumer, aggregate });
-    return (applied.createdAtMs ?? createdAtMs) > createdAtMs ? `with sequence ${applied.sequence}` : undefined;
-  }
 }
 
 /** Undefined for a missing or invalid time. A caller of `process()` may pass the text of a parsed message. */
@@ -123,26 +115,14 @@ export function orderedAggregateOf(event: Partial<ReceivedEvent> | undefined): s
   return event !== undefined && keepsOrder(event) ? aggregateOf(event) : undefined;
 }
 
-/**
- * The digest of the aggregate of an ordered event, if its handler can park events and cares for their order.
- * Only an outbox sends ordered events without a sequence, so their ids ascend with time. A listener's events wait in the outbox instead.
- */
-export function orderedAggregateDigest(
-  {
-    form,
-    ordered,
-    onStale,
-  }: { readonly form: unknown; readonly ordered?: boolean | undefined; readonly onStale?: StalePolicy | undefined },
-  event: ReceivedEvent,
-): string | undefined {
-  const caresForOrder = form === undefined && ordered !== false && onStale !== 'apply';
-  return caresForOrder && keepsOrder(event) ? aggregateDigest(event) : undefined;
-}
-
 function aggregateOf({ source, aggregateType, aggregateId }: Partial<ReceivedEvent>): string | undefined {
   if (!aggregateType || aggregateId === undefined) return undefined;
-  // Cut off the offset that follows a Debezium record's source. A CloudEvents source is a URI and has no space.
-  return JSON.stringify([source?.split(', ')[0], aggregateType, aggregateId]);
+  return JSON.stringify([producerOf(source), aggregateType, aggregateId]);
+}
+
+/** Cuts off the offset that follows a Debezium record's source. A CloudEvents source is a URI and has no space. */
+export function producerOf(source: string | undefined): string | undefined {
+  return source?.split(', ')[0];
 }
 
 /** The fields by which ordered events are compared. */

@@ -32,9 +32,9 @@ export function eraseFailuresSql({ failed }: InboxNames): string {
   return `update ${failed} set last_error = '${ERASED}' where aggregate_digest = $1 returning message_id`;
 }
 
-/** Removes the digest $1 and any result from its records. They stay, so a redelivery is still a duplicate. One row for each. */
+/** Removes the digest and any result from the records whose digest begins with $1. They stay, so a redelivery is still a duplicate. One row for each. */
 export function eraseResultsSql({ processed }: InboxNames): string {
-  return `update ${processed} set result = null, aggregate_digest = null where aggregate_digest = $1 returning event_id`;
+  return `update ${processed} set result = null, aggregate_digest = null where substr(aggregate_digest, 1, 64) = $1 returning event_id`;
 }
 
 /** The audit entries that name messages. Reads the whole audit log and locks nothing. */

@@ -20,8 +20,8 @@ import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
+import { orderDigests } from '../../core/inbox/order-digests.js';
 import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/routes/uncommitted-event.js';
-import { orderedAggregateDigest } from '../../core/inbox/stale-events.js';
 import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
@@ -186,7 +186,7 @@ async function redriveMessage(
     };
     const attempts = new AttemptWatch(handler.inbox);
     const sender = { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute };
-    const apply = unlessOvertaken(asRoute?.apply ?? attempts.apply, findNewer, handlers);
+    const apply = unlessOvertaken(asRoute?.apply ?? attempts.apply, findNewer);
     const readAllowed: Sender['read'] = async (source) => allowedOutOfOrder(await sender.read(source));
     const message = new InboundMessage(handler, { ...sender, apply, ...(allowOutOfOrder && { read: readAllowed }) });
     const context = contextOf(parked, () => attempts.reject([handler]));
@@ -209,19 +209,14 @@ async function redriveMessage(
 }
 
 /** Fails an event that a newer one has passed while it was parked. The inbox itself compares two numbered events. */
-function unlessOvertaken(apply: ApplyEvent, findNewer: FindNewer, handlers: InboxHandlers): ApplyEvent {
+function unlessOvertaken(apply: ApplyEvent, findNewer: FindNewer): ApplyEvent {
   return (handler, event, call) =>
     apply(handler, event, async (input) => {
-      const [{ consumer, inbox }, { manager }] = [handler, input];
-      const digest = allowsOutOfOrder(event) ? undefined : orderedAggregateDigest(handler, event);
-      if (digest === undefined || manager === undefined) return call(input);
-      // With a kept result, a numbered event also leaves a digest, and two numbered events must not be compared by id.
-      const keepsResults = handlers.all.some((one) => one.handler.consumer === consumer && one.handler.keepResult);
-      if (event.sequence !== undefined && keepsResults) return call(input);
+      const { consumer } = handler;
+      const digests = allowsOutOfOrder(event) ? undefined : orderDigests(handler, event);
       const newer =
-        (await findNewer(manager, { consumer, messageId: event.id }, digest)) ??
-        (await inbox.service.staleEvents.findNewerNumbered(manager, consumer, event));
-      if (newer === undefined) return call(input);
+        digests && input.manager && (await findNewer(input.manager, { consumer, messageId: event.id }, digests));
+      if (!newer) return call(input);
       throw new NonRetryableError(
         `Event ${event.id} is stale: consumer "${consumer}" has applied the newer event ${newer} of the same aggregate. ${STALE_STEP}`,
       );

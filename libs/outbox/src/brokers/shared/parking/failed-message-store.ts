@@ -3,6 +3,7 @@ import { classify, type FailureCause } from '../../../core/database/failure-caus
 import { byteaText } from '../../../core/database/pg-native.js';
 import { type SqlClient, type SqlRow, withQuestionMarks } from '../../../core/database/sql.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
+import type { OrderDigests } from '../../../core/inbox/order-digests.js';
 import type { RawMessage } from '../../../formats/message.js';
 import * as queries from './failed-messages.sql.js';
 
@@ -49,12 +50,13 @@ export interface ParkedGroup extends FailureCause {
 export type FindNewer = (
   manager: EntityManager,
   message: FailedMessageKey,
-  aggregateDigest: string,
+  digests: Omit<OrderDigests, 'own'>,
 ) => Promise<string | undefined>;
 
 interface ScannedMessage {
   readonly message_id: string;
   readonly aggregate_digest: string;
+  readonly order_digest: string | null;
   readonly newer: string | null;
   readonly since: string;
 }
@@ -137,20 +139,26 @@ export class FailedMessageStore {
   /** For one redrive of the parked messages `ids`. It scans a consumer's records once, and then reads only the latest for each message. */
   newerEventFinder(ids: readonly string[]): FindNewer {
     const { dialect, names } = this;
-    const scans = new Map<string, ReadonlyMap<string, ScannedMessage>>();
-    return async (manager, { consumer, messageId }, digest) => {
+    const scans = new Map<string, ReadonlyMap<string, readonly ScannedMessage[]>>();
+    return async (manager, { consumer, messageId }, { aggregate, comparable }) => {
       if (!scans.has(consumer)) {
         const rows: ScannedMessage[] = await manager.query(dialect.scan(names), [
           consumer,
           dialect.bindIds(ids),
           messageId,
         ]);
-        scans.set(consumer, new Map(rows.map((row) => [row.aggregate_digest + row.message_id, row])));
+        const byMessage = new Map<string, ScannedMessage[]>();
+        for (const row of rows) {
+          const key = row.aggregate_digest + row.message_id;
+          byMessage.set(key, [...(byMessage.get(key) ?? []), row]);
+        }
+        scans.set(consumer, byMessage);
       }
       // The scan lacks a message that was unreadable when it was parked.
-      const { newer, since = '1970-01-01' } = scans.get(consumer)?.get(digest + messageId) ?? {};
+      const scanned = scans.get(consumer)?.get(aggregate + messageId) ?? [];
+      const newer = scanned.find((row) => row.newer && comparable.includes(row.order_digest ?? ''))?.newer;
       if (newer) return newer;
-      const values = [consumer, messageId, digest, since];
+      const values = [consumer, messageId, ...comparable, scanned[0]?.since ?? '1970-01-01'];
       return (await manager.query<{ event_id: string }[]>(dialect.newer(names), values))[0]?.event_id;
     };
   }

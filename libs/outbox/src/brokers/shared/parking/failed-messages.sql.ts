@@ -100,8 +100,8 @@ export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
 }
 
 /**
- * A row for each parked message of consumer $1 that has one of the ids $2 and a digest, with the id of a `newer` event of its
- * aggregate that was processed, or null. A record that it could not see has a time after `since`. Reads the consumer's records once,
+ * Rows for each parked message of consumer $1 that has one of the ids $2 and a digest: for each `order_digest` of its aggregate,
+ * the id of a `newer` event that was processed, or null. A record that it could not see has a time after `since`. Reads the consumer's records once,
  * from the oldest of those messages, and locks nothing. It skips the record of the running event $3, which may be rolled back.
  */
 export function scanNewerRecordsSql(names: InboxNames): string {
@@ -118,25 +118,25 @@ function newerRecords({ failed, processed }: InboxNames, isSelected: string, sig
   return `with parked as (
   select message_id, aggregate_digest from ${failed} where ${isSelected} and aggregate_digest is not null
 ), newest as materialized (
-  select aggregate_digest, max(event_id) as event_id from ${processed}
+  select substr(aggregate_digest, 1, 64) as aggregate_digest, aggregate_digest as order_digest, max(event_id) as event_id from ${processed}
   where consumer_name = ${sign}1 and event_id <> ${sign}3 and event_id > (select min(message_id) from parked)
-    and (aggregate_digest in (select distinct aggregate_digest from parked)) is true
-  group by aggregate_digest
+    and (substr(aggregate_digest, 1, 64) in (select distinct aggregate_digest from parked)) is true
+  group by 1, 2
 )
-select message_id, aggregate_digest, case when event_id > message_id then event_id end as newer, ${since} as since
+select message_id, aggregate_digest, order_digest, case when event_id > message_id then event_id end as newer, ${since} as since
 from parked left join newest using (aggregate_digest)`;
 }
 
-/** A row if consumer $1 has processed an event with an id above $2 and the aggregate digest $3 since the time $4. Locks nothing. */
+/** A row if consumer $1 has processed an event with an id above $2 and one of the digests $3 to $5 since the time $6. Locks nothing. */
 export function findNewerRecordSql({ processed }: InboxNames): string {
   return `select event_id from ${processed}
-where consumer_name = $1 and event_id > $2 and aggregate_digest = $3 and processed_at >= $4 limit 1`;
+where consumer_name = $1 and event_id > $2 and aggregate_digest in ($3, $4, $5) and processed_at >= $6 limit 1`;
 }
 
 /** The plus sign makes SQLite use the index on `processed_at` instead of the primary key. */
 export function findNewerRecordOnSqliteSql({ processed }: InboxNames): string {
   return `select event_id from ${processed}
-where +consumer_name = ? and event_id > ? and aggregate_digest = ? and processed_at >= ? limit 1`;
+where +consumer_name = ? and event_id > ? and aggregate_digest in (?, ?, ?) and processed_at >= ? limit 1`;
 }
 
 /** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
