@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { createHash } from 'node:crypto';
+import { createHash, randomInt } from 'node:crypto';
 import { v7 } from 'uuid';
 import { type HandledEvent, type Origin, originAfter, UNTRACED } from './origin.js';
 
@@ -76,9 +76,12 @@ export function newEventId(): string {
   return v7();
 }
 
+/** Makes the ids of one due time ascend. Its random start keeps the ids of different processes apart. */
+let scheduledCounter = randomInt(2 ** 31);
+
 /** An id for a scheduled event. It carries the due time, so that the event enters the log's partition of that day. */
 export function newEventIdAt(dueAtMs: number): string {
-  return v7({ msecs: Math.floor(dueAtMs) });
+  return v7({ msecs: Math.floor(dueAtMs), seq: scheduledCounter++ });
 }
 
 const CORRELATION_ID = 'correlation-id';
