@@ -112,8 +112,8 @@ export const PUBLISHED: readonly string[] = [...USER_CHAPTERS, ...CONTRIBUTOR_CH
 
 export const FURTHER_TITLE = 'Further measurements';
 
-export const PREAMBLE = `The figures come from [virtual machines](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
-by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
+export const PREAMBLE = `The figures come from [virtual machines](#method) whose speed varies: between runs, a rate can differ by a factor of five and a ratio
+by about 30%. A ratio of p99 latencies can differ by a factor of three. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
 other results, such as the rate of each interface, delivery to another service and customer webhooks.
 
 The first benchmark measures the default order. In the others, events have \`ordered: false\`, and an "ordered event" has \`ordered: true\`.`;
