@@ -45,26 +45,28 @@ const PAUSE = { destination: 'shipping', by: 'anna', reason: 'the receiver moves
 describe('mounting the dashboard', () => {
   afterEach(() => vi.unstubAllEnvs());
 
-  it.each(['production', 'staging', undefined])('is refused without a guard when NODE_ENV is %s', (environment) => {
-    vi.stubEnv('NODE_ENV', environment);
-    const mount = (): unknown => OutboxDashboardModule.forRoot({ path: 'outbox', guards: [] });
-    expect(mount).toThrow(ConfigurationError);
-    expect(mount).toThrow('Use OutboxDashboardModule.forRoot({ guards: [...] })');
-    expect(OutboxDashboardModule.forRoot({ path: 'outbox', guards: [KeyGuard] }).controllers).not.toHaveLength(0);
-  });
+  const guards = [KeyGuard];
 
-  it.each(['development', 'test'])('needs no guard when NODE_ENV is %s', (environment) => {
-    vi.stubEnv('NODE_ENV', environment);
-    expect(OutboxDashboardModule.forRoot({ path: '/outbox/' }).controllers).not.toHaveLength(0);
-  });
+  it.each(['production', 'development', 'test', undefined])(
+    'is refused without a guard when NODE_ENV is %s',
+    (environment) => {
+      vi.stubEnv('NODE_ENV', environment);
+      for (const options of [{ path: 'outbox' }, { path: 'outbox', guards: [] }]) {
+        const mount = (): unknown => OutboxDashboardModule.forRoot(Object(options));
+        expect(mount).toThrow(ConfigurationError);
+        expect(mount).toThrow('Use OutboxDashboardModule.forRoot({ guards: [...] })');
+      }
+      expect(OutboxDashboardModule.forRoot({ path: '/outbox/', guards }).controllers).not.toHaveLength(0);
+    },
+  );
 
   it.each(['', '/', ':tenant/outbox', 'outbox?', '../outbox', 'out box'])('is refused at the path "%s"', (path) => {
-    expect(() => OutboxDashboardModule.forRoot({ path })).toThrow(ConfigurationError);
+    expect(() => OutboxDashboardModule.forRoot({ path, guards })).toThrow(ConfigurationError);
   });
 
   it('forRoot() rejects an allowedOrigins entry that has a path', () => {
     const allowedOrigins = ['https://admin.example.com/outbox'];
-    expect(() => OutboxDashboardModule.forRoot({ path: 'outbox', allowedOrigins })).toThrow('not an origin');
+    expect(() => OutboxDashboardModule.forRoot({ path: 'outbox', guards, allowedOrigins })).toThrow('not an origin');
   });
 });
 

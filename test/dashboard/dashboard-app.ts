@@ -77,7 +77,12 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
         dispatcher: { schedule: false },
       }),
       ...(options.imports ?? []),
-      OutboxDashboardModule.forRoot({ path: 'outbox', sampleEveryMs: 100, ...options.dashboard }),
+      OutboxDashboardModule.forRoot({
+        path: 'outbox',
+        guards: [{ canActivate: () => true }],
+        sampleEveryMs: 100,
+        ...options.dashboard,
+      }),
     ],
     providers: options.providers ?? [],
   }).compile();

@@ -33,7 +33,7 @@ describe.each(PLATFORMS)('the dashboard in an application on %s', (platform) => 
       platform,
       imports: [
         ThrottlerModule.forRoot([{ ttl: 60_000, limit: 1 }]),
-        OutboxDashboardModule.forRoot({ path: 'outbox2' }),
+        OutboxDashboardModule.forRoot({ path: 'outbox2', guards: [{ canActivate: () => true }] }),
       ],
       providers: [...GLOBAL_JWT, { provide: APP_GUARD, useClass: ThrottlerGuard }],
       dashboard: { decorators: [Public(), SkipThrottle()] },
@@ -80,12 +80,10 @@ it.skipIf(mayLackChromium)(
   60_000,
 );
 
-it('forRoot() requires a guard in production even if "login" and "decorators" are set', () => {
-  vi.stubEnv('NODE_ENV', 'production');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  expect(() => OutboxDashboardModule.forRoot({ path: 'o', login: 'bearer', decorators: [Public()] })).toThrow(
-    'no guard',
-  );
+it('forRoot() requires a guard even if "login" and "decorators" are set', () => {
+  expect(() =>
+    OutboxDashboardModule.forRoot({ path: 'o', guards: [], login: 'bearer', decorators: [Public()] }),
+  ).toThrow('no guard');
 });
 
 it('adds no paths to the Swagger document', async () => {

@@ -147,7 +147,7 @@ export async function failEverywhere() {
     imports: [
       outboxModule,
       TerminusModule,
-      OutboxDashboardModule.forRoot({ path: 'outbox' }),
+      OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] }),
       WebhooksModule.forRoot({
         keys: [MARKS.webhookKey],
         events: [webhook('person.joined', PersonJoined, (event) => ({ tenant: 'acme', data: { ...event } }))],

@@ -16,7 +16,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
       routes: [],
       dispatcher: { enabled: false },
     }),
-    OutboxDashboardModule.forRoot({ path: 'outbox' }),
+    OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] }),
   ],
 })
 class DashboardModule {}

@@ -33,7 +33,7 @@ export async function startTenantApp() {
       }),
       OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
       WebhooksModule.forRoot({ keys: [KEY], events, allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } }),
-      OutboxDashboardModule.forRoot({ path: 'outbox' }),
+      OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] }),
     ],
     controllers: [WebhookEndpointsController],
   }).compile();

@@ -72,7 +72,7 @@ beforeAll(async () => {
         dispatcher: { schedule: false },
       }),
       InboxModule.forRoot({ migrate: 'auto' }),
-      OutboxDashboardModule.forRoot({ path: 'outbox' }),
+      OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] }),
     ],
     providers: [Mailer],
   }).compile();

@@ -39,8 +39,11 @@ describe('the demo', () => {
     const shipments = addressIn(await child.waitForLine(/^ {3}curl http:\S+\/shipments$/, 1000));
     // Three of the five paths of the dual write ship with the outbox, beside the five of before.
     expect(await (await fetch(shipments)).json()).toHaveLength(8);
-    const dashboard = addressIn(await child.waitForLine(/^ {3}http:\S+\/outbox /, 1000));
-    expect(await (await fetch(`${dashboard}/api/overview`)).json()).toMatchObject({
+    const invitation = await child.waitForLine(/^ {3}http:\S+\/outbox /, 1000);
+    const overview = `${addressIn(invitation)}/api/overview`;
+    const headers = { authorization: `Basic ${btoa(`anna:${invitation.split(' ').at(-1)}`)}` };
+    expect((await fetch(overview)).status).toBe(401);
+    expect(await (await fetch(overview, { headers })).json()).toMatchObject({
       destinations: [
         { name: 'confirmation', status: 'healthy' },
         { name: 'expiry', status: 'healthy' },

@@ -48,7 +48,7 @@ export async function startShop(url: string, options: OutboxRootOptions = {}): P
         ...options,
       }),
       InboxModule.forRoot({ allowUnsigned: true, migrate: 'auto' }),
-      OutboxDashboardModule.forRoot({ path: 'outbox' }),
+      OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] }),
     ],
   }).compile();
   const app = module.createNestApplication({ logger: false });

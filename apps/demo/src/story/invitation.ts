@@ -8,7 +8,7 @@ export function invite(system: SampleSystem, narrator: Narrator): void {
   narrator.title('The applications keep running until you press Ctrl-C. Try:');
   narrator.line('');
   for (const line of [
-    `${ordersUrl}/outbox    # the dashboard, in a browser`,
+    `${ordersUrl}/outbox    # the dashboard, in a browser; enter your name and the password ${system.dashboardToken}`,
     '',
     `curl ${ordersUrl}/orders`,
     `curl ${ordersUrl}/orders -H 'content-type: application/json' -d '{"sku":"TEA-GREEN","quantity":2,"amountCents":1250}'`,

@@ -25,6 +25,7 @@ export interface SystemParts {
 /** The two sample applications with their databases; every process of them is a real one. */
 export class SampleSystem {
   ordersUrl = '';
+  readonly dashboardToken = randomBytes(12).toString('hex');
   private receiver: Child | undefined;
   private readonly secret = `whsec_${randomBytes(32).toString('base64')}`;
 
@@ -79,7 +80,7 @@ export class SampleSystem {
       ...this.ordersEnvironment(),
       ROLE: 'api',
       PORT: '0',
-      NODE_ENV: 'development',
+      DASHBOARD_TOKEN: this.dashboardToken,
     });
     const [, url] = await child.started(/^orders \(api\) listens on (\S+)$/);
     this.ordersUrl = url ?? '';

@@ -5,18 +5,16 @@ import { DAY_MS } from '../core/support/timing.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/health.service.js';
 
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;
-const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', 'test']);
 
 /** The dashboard's route, access control and thresholds. */
 export interface OutboxDashboardOptions {
   /** The route under the application's global prefix, such as `outbox` or `internal/outbox`. */
   readonly path: string;
   /**
-   * Guard classes or instances, as for `@UseGuards()`; their dependencies come from `imports`. Required unless NODE_ENV
-   * is `development` or `test`, and for any request that does not come directly from the same machine. Anyone who passes
-   * them can read payloads, and replay or discard events.
+   * Guard classes or instances, as for `@UseGuards()`; their dependencies come from `imports`. At least one is
+   * required. Anyone who passes them can read payloads, and replay or discard events.
    */
-  readonly guards?: readonly (Type<CanActivate> | CanActivate)[];
+  readonly guards: readonly (Type<CanActivate> | CanActivate)[];
   /** Applied to every controller of the dashboard, for example `[Public(), SkipThrottle()]`. They do not replace `guards`. */
   readonly decorators?: readonly ClassDecorator[];
   /** With `bearer`, the browser prompts for a password, and guards receive it as `Authorization: Bearer <password>`. */
@@ -117,11 +115,10 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions) {
 }
 
 /** Fails at startup, because an unprotected dashboard could go unnoticed. */
-function refuseWithoutGuard({ guards = [], path }: OutboxDashboardOptions): void {
-  const environment = process.env.NODE_ENV;
-  if (guards.length > 0 || WITHOUT_GUARD.has(environment)) return;
+function refuseWithoutGuard({ guards, path }: OutboxDashboardOptions): void {
+  if (guards?.length > 0) return;
   throw new ConfigurationError(
-    `the outbox dashboard at "${path}" has no guard, and NODE_ENV is ${environment === undefined ? 'not set' : JSON.stringify(environment)}: anyone could read payloads and discard events. Use OutboxDashboardModule.forRoot({ guards: [...] }), or set NODE_ENV=development for local development.`,
+    `the outbox dashboard at "${path}" has no guard, so anyone could read payloads and discard events. Use OutboxDashboardModule.forRoot({ guards: [...] }). The page "The dashboard" has a short guard for trying it.`,
   );
 }
 

@@ -24,10 +24,10 @@ import { ReplayRun } from './replay-run.js';
 @Module({})
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest knows a module by its class.
 export class OutboxDashboardModule {
-  /** @throws ConfigurationError without a guard outside of development, and for invalid options. */
+  /** @throws ConfigurationError without a guard, and for invalid options. */
   static forRoot(options: OutboxDashboardOptions): DynamicModule {
     const resolved = resolveDashboardOptions(options);
-    const controllers = controllersAt(resolved.path, options.guards ?? [], options.decorators ?? []);
+    const controllers = controllersAt(resolved.path, options.guards, options.decorators ?? []);
     return {
       module: OutboxDashboardModule,
       imports: [...(options.imports ?? [])],

@@ -135,7 +135,7 @@ describe('a large event of a background route', () => {
     const app = await startBackgroundApp({
       database,
       controllers: [failingOnce],
-      imports: [OutboxDashboardModule.forRoot({ path: 'outbox' })],
+      imports: [OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] })],
       outbox: { relay: 'wal', migrate: 'auto', dispatcher: {} },
     });
     onTestFinished(async () => {

@@ -27,7 +27,6 @@ import { DeadLetterController } from './dead-letter.controller.js';
 import { DestinationController } from './destination.controller.js';
 import { EventController } from './event.controller.js';
 import { InboxController } from './inbox.controller.js';
-import { LocalRequestGuard } from './local-request.guard.js';
 import { OverviewController } from './overview.controller.js';
 import { PageController } from './page.controller.js';
 import { ReplayController } from './replay.controller.js';
@@ -131,8 +130,7 @@ const ENHANCERS: readonly unknown[] = [GUARDS_METADATA, INTERCEPTORS_METADATA, P
 type Guards = readonly (Type<CanActivate> | CanActivate)[];
 
 /** Creates subclasses for each mount, because Nest stores a controller's path and guards on its class. */
-export function controllersAt(path: string, given: Guards, decorators: readonly ClassDecorator[]): Type[] {
-  const guards = given.length > 0 ? given : [new LocalRequestGuard()];
+export function controllersAt(path: string, guards: Guards, decorators: readonly ClassDecorator[]): Type[] {
   return [
     // The page has no SameOriginGuard, because other sites may link to it.
     mounted(PageController, path, guards, decorators),
