@@ -5,7 +5,14 @@ import { BadRequestException } from '@nestjs/common';
 import axios from 'axios';
 import got from 'got';
 import ky from 'ky';
-import { EventLogService, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
+import {
+  afterCommit,
+  EventLogService,
+  NonRetryableError,
+  OutboxEvent,
+  OutboxService,
+  RetryLaterError,
+} from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import superagent from 'superagent';
 import { DataSource } from 'typeorm';
@@ -64,7 +71,7 @@ const errorOf = async (request: PromiseLike<unknown>): Promise<Error> =>
     (error) => error,
   );
 
-describe.each(Object.entries(CLIENTS))('the library adds no key to an error of %s', (_, post) => {
+describe.each(Object.entries(CLIENTS))('no key is stored or logged for an error of %s', (_, post) => {
   describe.each([
     ['503', 503, /503/],
     ['a 404 that repeats the URL', 404, /404/],
@@ -78,8 +85,7 @@ describe.each(Object.entries(CLIENTS))('the library adds no key to an error of %
       const error = await wrap(await errorOf(post(urlFor(status))));
       const { stored, all } = await textsOf(error);
       expect(stored).toMatch(explanation);
-      // got and ky put the URL into their own message.
-      expect(all.replaceAll(error.message, '')).not.toContain('SECRET');
+      expect(all).not.toContain('SECRET');
     });
   });
 });
@@ -132,8 +138,33 @@ it.each([
   'https://ada:SECRET/1@example.com',
   'type=application/json,url=https://example.com/SECRET',
   'refused\n  at https://example.com/SECRET',
-])('a cause has no path of a URL: %s', async (message) => {
-  expect((await textsOf(new Error('failed', { cause: new Error(message) }))).all).not.toContain('SECRET');
+])('neither an error nor its cause has the path of a URL: %s', async (message) => {
+  expect((await textsOf(new Error(message, { cause: new Error(message) }))).all).not.toContain('SECRET');
+});
+
+describe('a message with a URL', () => {
+  const message = 'request to https://example.com:8443/SECRET?key=SECRET failed';
+  const shown = 'request to https://example.com:8443[path] failed';
+
+  it.each([
+    ['an Error', new Error(message)],
+    ['a string', message],
+    ['a NonRetryableError', new NonRetryableError(message)],
+    ['a RetryLaterError', new RetryLaterError(message, 3_600_000)],
+    ['an error that quotes a text of the library', new Error(shown)],
+  ])('keeps only its host in %s', async (_, error) => {
+    const { stored, all } = await textsOf(error);
+    expect(stored).toContain(shown);
+    expect(all).not.toContain('SECRET');
+  });
+
+  it('keeps only its host in the log of a callback after the commit', async () => {
+    const app = await start({});
+    await app.get(OutboxService).transaction(async () => afterCommit(() => Promise.reject(new Error(message))));
+    expect(logs.join()).toContain(shown);
+    expect(logs.join()).toContain('client-errors.spec.ts');
+    expect(logs.join()).not.toContain('SECRET');
+  });
 });
 
 it.each([
@@ -152,9 +183,10 @@ it.each([
   'at send (file:///app/mail.js:3:7)',
   'at async file:///app/mail.js?version=2:3:7',
   'at Mail.send (webpack://shop/src/mail.ts:3:7)',
-])('the log keeps the stack frames of a cause: %s', async (frame) => {
-  const cause = Object.assign(new Error('refused'), { stack: `Error: refused\n    ${frame}` });
-  expect((await textsOf(new Error('failed', { cause }))).all).toContain(frame);
+])('the log keeps the stack frames of an error and its cause: %s', async (frame) => {
+  const stack = `Error: refused\n    ${frame}`;
+  const cause = Object.assign(new Error('refused'), { stack });
+  expect((await textsOf(Object.assign(new Error('failed'), { cause, stack }))).all.split(frame)).toHaveLength(3);
 });
 
 it("fetch's error has no path as a cause if the base URL is not set", async () => {

@@ -29,11 +29,17 @@ export function printableStack(stack: string): string {
 
 /** The arguments of `Logger.error()` for anything that was thrown. */
 export function withStack(phrase: string, thrown: unknown): [message: string, stack: string | undefined] {
+  const stack = stackOf(thrown);
+  return [printable(`${phrase}: ${describeError(thrown)}`), stack && printableStack(stack)];
+}
+
+/** A line of a stack that is not a frame. The URL in a frame names a source file. */
+const MESSAGE_LINE = /^(?! +at .*:\d+:\d+\)?$).+/gm;
+
+/** The stack of anything that was thrown. As in `describeError`, its message has no path or query of a URL. */
+export function stackOf(thrown: unknown): string | undefined {
   const stack = readProperty(thrown, 'stack');
-  return [
-    printable(`${phrase}: ${describeError(thrown)}`),
-    typeof stack === 'string' ? printableStack(stack) : undefined,
-  ];
+  return typeof stack === 'string' ? stack.replace(MESSAGE_LINE, withoutUrlPaths) : undefined;
 }
 
 /** Quotes a word of a suggested command, if a shell needs that. */
@@ -56,10 +62,11 @@ const MAX_DETAIL_DEPTH = 3;
 
 /**
  * Text of anything that was thrown, fit for a `text` column and a log line: at most 1,000 characters, no NUL
- * (PostgreSQL refuses it with 22021), no lone surrogates, at most three causes deep. Never throws itself.
+ * (PostgreSQL refuses it with 22021), no lone surrogates, at most three causes deep, and no path or query of a URL,
+ * which can be a key. Never throws itself.
  */
 export function describeError(thrown: unknown): string {
-  return withoutPathsOfCauses(thrown, storableText(describeWithCauses(thrown)));
+  return withoutUrlPaths(storableText(describeWithCauses(thrown)));
 }
 
 /**
@@ -72,7 +79,7 @@ export function describeErrorInDetail(thrown: unknown): string {
   // Truncate first, because masking finds the rest of a truncated value only at the end of a text.
   const whole = storableText(details.length === 0 ? text : `${text} (${details.join('; ')})`);
   const added = withoutPaths(whole.slice(text.length), { isRefusal: REFUSED_PATH.test(whole) });
-  return withoutPathsOfCauses(thrown, whole.slice(0, text.length)) + added;
+  return withoutUrlPaths(whole.slice(0, text.length)) + added;
 }
 
 const ADDED_DETAILS = new WeakMap<object, string | undefined>();
@@ -80,11 +87,6 @@ const ADDED_DETAILS = new WeakMap<object, string | undefined>();
 /** Gives `describeErrorInDetail` a fact that the error lacks, without changing the error that the application sees. */
 export function setErrorDetail(thrown: unknown, detail: string | undefined): void {
   if (typeof thrown === 'object' && thrown !== null) ADDED_DETAILS.set(thrown, detail);
-}
-
-function withoutPathsOfCauses(thrown: unknown, text: string): string {
-  const { length } = describeOne(thrown);
-  return text.slice(0, length) + withoutUrlPaths(text.slice(length));
 }
 
 function describeWithCauses(thrown: unknown): string {

@@ -5,8 +5,9 @@ export const REMOVED_PATH = '[path]';
 
 /** A word, without the punctuation that follows it. The lookbehind keeps the time linear on a long run of punctuation. */
 const WORD = /(?<![^\s"<>])[^\s"<>]*[^\s"<>.,;:')]/g;
-/** The start of a word up to the host of a web URL. A host is not kept if it has a user or a password. */
-const ORIGIN = /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}((\[[\da-f:]+\]|[^/?#@:]*)(:\d+[^\w/?#@]*)?(?=[/?#]|$))?/i;
+/** The start of a word up to the host of a web URL. A host is not kept if it has a user or a password. Its path may be removed already. */
+const ORIGIN =
+  /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}((\[[\da-f:]+\]|[^/?#@:]*)(:\d+[^\w/?#@]*)?(?=[/?#]|\[path\]$|$))?/i;
 /** The start of a word up to an absolute path, which follows a delimiter or the name of a host. */
 const BEFORE_ABSOLUTE_PATH = /^([^/]*([^\w/]|\.[a-z]{2,}|:\d+))?(?=\/)/i;
 const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+$/;

@@ -32,6 +32,7 @@ import {
   RetryLaterError,
 } from '../../core/support/errors.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
+import { withoutUrlPaths } from '../../core/support/url-paths.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import {
   allowAcknowledgement,
@@ -268,7 +269,7 @@ function toHttpException({ error, handler, event, isFromHandler }: HandlerFailur
     const listed = problems.length > 0 && {
       problems: problems.map((one) => (one === STALE_PROBLEM ? one : mask(one))),
     };
-    const body = { statusCode, code, message: isFromHandler ? mask(message) : message, ...listed };
+    const body = { statusCode, code, message: isFromHandler ? mask(withoutUrlPaths(message)) : message, ...listed };
     return new HttpException(body, statusCode, { cause: error });
   };
   if (error instanceof InboxRefusedError) return withStatus(error, error.status, error.problems);

@@ -3,17 +3,14 @@ import { Logger } from '@nestjs/common';
 import { withoutVariables } from '../../database/failure-cause.js';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors.js';
-import { describeErrorInDetail, logLine, printableStack } from '../../support/log-text.js';
+import { describeErrorInDetail, logLine, printableStack, stackOf } from '../../support/log-text.js';
 import { monotonicMs } from '../../support/timing.js';
-import { withoutUrlPaths } from '../../support/url-paths.js';
 
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 const MINUTE_MS = 60_000;
 const LINES_PER_MINUTE = 10;
 /** One error can have many texts, as with a name in it. They must leave lines for other errors. */
 const SIMILAR_LINES_PER_MINUTE = 3;
-/** A line of a stack that is not a frame. The URL in a frame names a source file. */
-const MESSAGE_LINE = /^(?! +at .*:\d+:\d+\)?$).+/gm;
 
 interface Line {
   readonly atMs: number;
@@ -42,7 +39,7 @@ export class ListenerFailureLog {
   report(phrase: string, { handler, event, attempt, error }: FailedCall, mask: (text: string) => string): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
     const text = mask(describeErrorInDetail(error));
-    const stack = stackOf(error);
+    const stack = stackWithCause(error);
     const place = stack?.match(/^ +at .*/m)?.[0];
     if (!this.admit({ atMs: monotonicMs(), place, phrase, words: withoutVariables(text).split(/\s+/) })) {
       this.suppressed += 1;
@@ -80,9 +77,7 @@ function isSimilar(one: Line, other: Line): boolean {
   return 2 * other.words.filter((word) => words.has(word)).length > Math.max(one.words.length, other.words.length);
 }
 
-function stackOf(error: unknown): string | undefined {
+function stackWithCause(error: unknown): string | undefined {
   if (!types.isNativeError(error)) return undefined;
-  return types.isNativeError(error.cause)
-    ? `${error.stack}\nCaused by: ${String(error.cause.stack).replace(MESSAGE_LINE, withoutUrlPaths)}`
-    : error.stack;
+  return types.isNativeError(error.cause) ? `${stackOf(error)}\nCaused by: ${stackOf(error.cause)}` : stackOf(error);
 }
