@@ -1,5 +1,5 @@
 import type { ReceivedEvent } from './envelope.js';
-import type { FieldPath } from './sensitive.js';
+import type { FieldPath } from './sensitive-marks.js';
 
 /** Injection token of an application's EventHandlers. Shared by all copies of this package. */
 export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');

@@ -1,5 +1,6 @@
 import { isComposite, isObject } from './json.js';
-import { type FieldPath, SHORTEST_MASKED_TEXT, sensitiveValues, shortened } from './sensitive.js';
+import { SHORTEST_MASKED_TEXT, sensitiveValues, shortened } from './sensitive.js';
+import type { FieldPath } from './sensitive-marks.js';
 
 /**
  * Adds the stored keys that a getter or `toJSON()` may have given to sensitive values: those with a similar name, and those

@@ -4,15 +4,11 @@ import { REMOVED_PATH } from '../support/url-paths.js';
 import type { EventHeaders } from './envelope.js';
 import { isObject, parseLosslessJson, peekJson } from './json.js';
 import { type Origin, rememberOrigin } from './origin.js';
-
-const MARKS = Symbol('nestjs-transactional-outbox:sensitive');
-
-/** The member names that lead to a value. An array on the way stands for each of its items. */
-export type FieldPath = readonly string[];
+import { addMarks, exposedNameOf, type FieldPath, marksOf } from './sensitive-marks.js';
 
 /**
  * Masks a property in the dashboard, the CLI, and the library's logs and stored errors. Receivers get the real value.
- * It also works in a class that is nested in an event.
+ * It also works in a class that is nested in an event, and through Nest's mapped types, such as `PickType()`.
  *
  * @param members masks only these members of the property's value, such as `'street'` or `'geo.lat'`.
  * @throws ConfigurationError at class definition for an empty member name.
@@ -26,14 +22,8 @@ export function Sensitive(...members: readonly string[]): PropertyDecorator {
     }
     const below = members.length === 0 ? [[]] : members.map((member) => member.split('.'));
     const paths = below.map((path) => [String(property), ...path]);
-    // Store the paths on the prototype, so that subclasses inherit them and checking an object is one property read.
-    Object.defineProperty(prototype, MARKS, { value: [...marksOf(prototype), ...paths], configurable: true });
+    addMarks(prototype, String(property), paths);
   };
-}
-
-/** The `@Sensitive` paths of an instance or a prototype, without the paths of nested classes. */
-export function marksOf(holder: object): readonly FieldPath[] {
-  return Reflect.get(holder, MARKS) ?? [];
 }
 
 /** Deeper than any payload that is accepted, and shallow enough for the stack. */
@@ -41,14 +31,14 @@ const MAX_DEPTH = 1000;
 /** Limits the header that stores the paths. A dictionary of objects with `@Sensitive` adds a path for each key. */
 const MAX_JSON_CHARACTERS = 2048;
 
-/** Collects the `@Sensitive` paths of these instances, including those of nested instances. */
+/** Collects the `@Sensitive` paths of these instances, including those of nested instances and the names of `@Expose()`. */
 export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
   const found: FieldPath[] = [];
   const ancestors: object[] = [];
 
   function visit(value: object, at: FieldPath): void {
     if (ancestors.includes(value) || ancestors.length >= MAX_DEPTH) return;
-    for (const mark of marksOf(value)) found.push([...at, ...mark]);
+    for (const mark of marksOf(Object.getPrototypeOf(value))) found.push([...at, ...mark]);
     ancestors.push(value);
     for (const [name, member] of entriesOf(value)) {
       if (isComposite(member)) visit(member, Array.isArray(value) ? at : [...at, name]);
@@ -57,7 +47,28 @@ export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
   }
 
   for (const instance of instances) if (isComposite(instance)) visit(instance, []);
-  return shortened(found);
+  const paths = shortened(found);
+  const renamed = paths.flatMap((path) => instances.flatMap((instance) => renamedPaths(instance, path)));
+  return renamed.length === 0 ? paths : shortened([...paths, ...renamed]);
+}
+
+/** `instanceToPlain()` renames the fields below the object that it is called for, which can be at any level of the path. */
+function renamedPaths(instance: unknown, path: FieldPath): FieldPath[] {
+  let holders = [instance];
+  const names = path.map((name) => {
+    const objects = holders.flat(MAX_DEPTH).filter(isComposite);
+    const exposed = [...new Set(objects.map(Object.getPrototypeOf))].map((prototype) => exposedNameOf(prototype, name));
+    holders = objects.map((object) => memberOf(object, name));
+    return exposed.find((other) => other !== name) ?? name;
+  });
+  return path.flatMap((name, level) =>
+    names[level] === name ? [] : [[...path.slice(0, level), ...names.slice(level)]],
+  );
+}
+
+/** Calls no getter, which may load a lazy relation. */
+function memberOf(object: object, name: string): unknown {
+  return object instanceof Map ? object.get(name) : Object.getOwnPropertyDescriptor(object, name)?.value;
 }
 
 /** Removes duplicates, and replaces the longest paths with their parents until all fit. That masks more, and never less. */

@@ -1,6 +1,6 @@
 import { ConfigurationError } from '../support/errors.js';
 import type { EventDefinition } from './definition.js';
-import { marksOf } from './sensitive.js';
+import { declaredMarksOf } from './sensitive-marks.js';
 import { declaresField } from './validation/declared-fields.js';
 import { mayHavePath, type Side } from './validation/schema-shape.js';
 
@@ -15,7 +15,7 @@ const CHECKED = new WeakSet<EventDefinition>();
 export function refuseUnknownSensitivePaths(definition: EventDefinition): void {
   const { eventClass, schema, parsed, upcast } = definition;
   if (schema === undefined || CHECKED.has(definition) || Object.keys(upcast ?? {}).length > 0) return;
-  const marks = marksOf(eventClass.prototype).filter(([key = '']) => !declaresField(eventClass, key));
+  const marks = declaredMarksOf(eventClass.prototype).filter(([key = '']) => !declaresField(eventClass, key));
   const missingFrom = (side: Side) => marks.filter((path) => !mayHavePath(schema, path, side));
   const unstored = missingFrom(parsed ? 'output' : 'input');
   // Beside a stored key, a mark may be the name that a transform gives it for handlers.

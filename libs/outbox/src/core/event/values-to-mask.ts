@@ -1,5 +1,6 @@
 import { isObject } from './json.js';
-import { marksOf, sensitivePaths, sensitiveValues } from './sensitive.js';
+import { sensitivePaths, sensitiveValues } from './sensitive.js';
+import { marksOf } from './sensitive-marks.js';
 
 // An error can quote a sensitive value in any form that it has had on its way to a handler: as stored, or after an upcast, a
 // schema or `@Transform`. These forms are kept with the payload object, which every place that reports an error has.
@@ -29,7 +30,7 @@ export function trackCopy<Copy>(payload: unknown, copy: Copy): Copy {
 
 /** Returns the handler's instance, whose sensitive values then count for the payload that it was built from. */
 export function trackInstance(payload: unknown, instance: object): object {
-  const beforeHandler = sensitiveValues(instance, marksOf(instance));
+  const beforeHandler = sensitiveValues(instance, marksOf(Object.getPrototypeOf(instance)));
   addValuesToMask(payload, () => [...beforeHandler, ...currentValues(payload, instance)]);
   return instance;
 }

@@ -3,7 +3,8 @@ import { hasErrorCode } from '../database/sql-state.js';
 import type { EventClass, EventDefinition } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { isObject } from '../event/json.js';
-import { type FieldPath, marksOf, maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
+import { maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
+import type { FieldPath } from '../event/sensitive-marks.js';
 import { instantiate } from '../event/validation/instantiate.js';
 import { valuesToMask } from '../event/values-to-mask.js';
 import {
@@ -13,6 +14,7 @@ import {
   InboxUnavailableError,
 } from '../support/errors.js';
 import { describeError, logLine, storableText } from '../support/log-text.js';
+import { withoutUrlPaths } from '../support/url-paths.js';
 
 /** Why a handler did not process a message. */
 export interface HandlerFailure {
@@ -39,7 +41,8 @@ export interface Retry {
  * `events` are those that the error may quote. The status is logged only if `isHttp`, because no other sender gets one.
  */
 export function logFailure({ error, handler, event }: HandlerFailure, { events = [event], isHttp = false } = {}): void {
-  const mask = maskerOf(handler, ...events);
+  const maskValues = maskerOf(handler, ...events);
+  const mask = (text: string): string => maskValues(withoutUrlPaths(text));
   const logger = new Logger('Inbox');
   const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type };
   if (error instanceof InboxConflictError) {
@@ -94,7 +97,7 @@ function pathsOf(eventClass: EventClass, payload: unknown): readonly FieldPath[]
   } catch {
     // The handler reports a payload that cannot be converted. The marks of the class itself still apply.
   }
-  return marksOf(eventClass.prototype);
+  return sensitivePaths(Object.create(eventClass.prototype));
 }
 
 /** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */

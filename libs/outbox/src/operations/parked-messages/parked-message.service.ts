@@ -12,7 +12,8 @@ import type {
 import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { allowedOutOfOrder, allowsOutOfOrder, STALE_STEP } from '../../core/event/out-of-order.js';
-import { MASK, marksOf, maskFields } from '../../core/event/sensitive.js';
+import { MASK, maskFields } from '../../core/event/sensitive.js';
+import { marksOf } from '../../core/event/sensitive-marks.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { receivedPaths } from '../../core/inbox/failure.js';

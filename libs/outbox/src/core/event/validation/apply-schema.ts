@@ -1,7 +1,8 @@
 import type { EventClass } from '../definition.js';
 import { pathOf, type SchemaIssue, type StandardSchema } from '../event-schema.js';
 import { copyJson, isPlainObject, type JsonObject } from '../json.js';
-import { marksOf, maskText, sensitiveValues } from '../sensitive.js';
+import { maskText, sensitiveValues } from '../sensitive.js';
+import { marksOf } from '../sensitive-marks.js';
 import { storesPlainFields } from './declared-fields.js';
 import { type SchemaRun, validateWithDates, withDeclaredDates } from './schema-dates.js';
 

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { logLine } from '../../support/log-text.js';
 import type { EventDefinition } from '../definition.js';
-import { marksOf } from '../sensitive.js';
+import { marksOf } from '../sensitive-marks.js';
 
 /** Limits the paths that are remembered per class, because a dictionary can have new keys in every event. */
 const MOST_PATHS = 100;

@@ -4,7 +4,7 @@ import type { EventQueue, QueuedEvent } from '../../event/handlers.js';
 import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../../event/json.js';
 import { allowedOutOfOrder, allowsOutOfOrder } from '../../event/out-of-order.js';
 import { MAX_DEPTH } from '../../event/payload-json.js';
-import { type FieldPath } from '../../event/sensitive.js';
+import type { FieldPath } from '../../event/sensitive-marks.js';
 import { trackCopy } from '../../event/values-to-mask.js';
 import { traceThrough } from '../../telemetry/inbox-telemetry.js';
 import type { ApplyEvent } from '../apply-event.js';
