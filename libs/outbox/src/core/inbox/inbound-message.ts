@@ -1,4 +1,5 @@
 import { isNativeError } from 'node:util/types';
+import type { Observable } from 'rxjs';
 import type { EntityManager } from 'typeorm';
 import { describeUnknownType, type ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/handlers.js';
@@ -23,6 +24,7 @@ import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry } from
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import { declaredTypeOf, type InboxSource, isRealType } from './inbox-source.js';
+import { MethodCalls } from './method-calls.js';
 import 'reflect-metadata';
 import type { ExecutionContext } from '@nestjs/common';
 
@@ -111,6 +113,8 @@ export class InboundMessage {
   /** False once an outer interceptor, such as a timeout, no longer waits for the handler. */
   isAwaited = true;
 
+  /** Those of the latest attempt. */
+  private methodCalls: MethodCalls | undefined;
   private rollback: ReturnType<typeof rollbackOf> | undefined;
   private checkRollback: ReturnType<typeof rollbackCheckOf> | undefined;
   private verification: Promise<void> | undefined;
@@ -192,6 +196,11 @@ export class InboundMessage {
     );
     this.outcome = undefined;
     await this.fail({ error, handler, event });
+  }
+
+  /** Observes the method behind its interceptors, so that they cannot hide its failure. */
+  trackMethod(method: Observable<unknown>): Observable<unknown> {
+    return this.methodCalls?.track(method) ?? method;
   }
 
   arriveAgain(): void {
@@ -280,6 +289,8 @@ export class InboundMessage {
     try {
       applied = await this.applyEvent(this.handler, event, async (input) => {
         this.input = input;
+        const calls = new MethodCalls();
+        this.methodCalls = calls;
         const joined = this.isJoined ? input.manager : undefined;
         this.rollback = joined && rollbackOf(joined);
         this.checkRollback = joined && rollbackCheckOf(joined);
@@ -293,6 +304,7 @@ export class InboundMessage {
           }
           this.handler.checkResult?.(result);
           if (result instanceof Error || isNativeError(result)) throw result;
+          calls.requireSuccess(where, { hasTransaction: input.manager !== undefined });
           refuseGenerator(where, result);
           return result;
         } catch (error) {

@@ -53,6 +53,11 @@ export class InboxInterceptor implements NestInterceptor {
   }
 }
 
+/** Runs behind the application's interceptors of a method, where it sees how each call of the method ends. */
+const METHOD_TRACKER: NestInterceptor = {
+  intercept: (context, next) => messageOf(context)?.trackMethod(next.handle()) ?? next.handle(),
+};
+
 /** Every value of an Observable, or the one value that a handler returned instead. */
 export function valuesOf(result: unknown): Promise<readonly unknown[]> {
   return isObservable(result) ? lastValueFrom(result.pipe(toArray())) : Promise.resolve([result]);
@@ -62,7 +67,9 @@ export function valuesOf(result: unknown): Promise<readonly unknown[]> {
 export function addInboxInterceptor(method: object): void {
   if (hasInboxInterceptor(method)) return;
   rememberMethod(method);
-  Reflect.defineMetadata(INTERCEPTORS_METADATA, [new InboxInterceptor(), ...interceptorsOf(method)], method);
+  const others = interceptorsOf(method);
+  const inner = others.length === 0 ? [] : [...others, METHOD_TRACKER];
+  Reflect.defineMetadata(INTERCEPTORS_METADATA, [new InboxInterceptor(), ...inner], method);
 }
 
 export function hasInboxInterceptor(method: object): boolean {
