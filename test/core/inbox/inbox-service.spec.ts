@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { getDataSourceToken, getRepositoryToken } from '@nestjs/typeorm';
 import {
+  ConfigurationError,
   InboxConflictError,
   type InboxMessage,
   InboxRefusedError,
@@ -11,6 +12,8 @@ import {
   NoActiveTransactionError,
   OutboxModule,
   OutboxService,
+  outsideTransaction,
+  TransactionEndedError,
   TransactionNotCommittedError,
   UnserializablePayloadError,
 } from 'nestjs-transactional-outbox';
@@ -19,6 +22,7 @@ import { DataSource, type Repository } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { gate } from '../../support/gate.js';
 import { inboxImports, OrderPaid, orderPlaced, Shipment } from './inbox-app.js';
 import { STORES } from './order/stores.js';
 
@@ -152,6 +156,54 @@ describe('InboxService.process()', () => {
       expect((await inbox.process(one, ship, { manager })).outcome).toBe('duplicate');
     });
     await expectRows({ shipments: 1, records: 1 });
+  });
+
+  describe('inside dataSource.transaction(), without its manager', () => {
+    it('is refused before it records the event, so that the retry is not a duplicate', async () => {
+      const one = message();
+      const failing = dataSource.transaction(async (manager) => {
+        await inbox.process(one, async () => undefined);
+        await manager.save(Shipment, { orderId: 'order-1' });
+        throw new Error('the carrier is down');
+      });
+      await expect(failing).rejects.toThrow(ConfigurationError);
+      await expect(failing).rejects.toThrow('process(message, handler, { manager })');
+      await expectRows({ shipments: 0, records: 0 });
+      expect((await inbox.process(one, ship)).outcome).toBe('processed');
+    });
+
+    it("fails the caller's transaction even if the refusal is caught", async () => {
+      const catching = dataSource.transaction(async (manager) => {
+        await manager.save(Shipment, { orderId: 'order-1' });
+        await inbox.process(message(), ship).catch(() => undefined);
+      });
+      await expect(catching).rejects.toThrow(ConfigurationError);
+      await expectRows({ shipments: 0, records: 0 });
+    });
+
+    it('commits separately in outsideTransaction()', async () => {
+      const failing = dataSource.transaction(async () => {
+        await outsideTransaction(() => inbox.process(message(), ship));
+        throw new Error('the carrier is down');
+      });
+      await expect(failing).rejects.toThrow('the carrier is down');
+      await expectRows({ shipments: 1, records: 1 });
+    });
+
+    it.each([true, false])('a callback that runs later processes only after a commit (%s)', async (commits) => {
+      const ended = gate();
+      let late: Promise<unknown> | undefined;
+      await Promise.allSettled([
+        dataSource.transaction(async () => {
+          late = ended.opened.then(() => inbox.process(message(), ship));
+          if (!commits) throw new Error('the carrier is down');
+        }),
+      ]);
+      ended.open();
+      if (commits) await expect(late).resolves.toMatchObject({ outcome: 'processed' });
+      else await expect(late).rejects.toThrow(TransactionEndedError);
+      await expectRows({ shipments: Number(commits), records: Number(commits) });
+    });
   });
 
   it('rejects a manager that has no transaction, or whose transaction is not the ambient one', async () => {

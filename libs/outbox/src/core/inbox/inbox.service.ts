@@ -76,7 +76,8 @@ export class InboxService {
    * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is
    *   not JSON; InboxConflictError when the event was processed with different content; InboxUnavailableError when
    *   another delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError
-   *   when the handler swallowed a database error; and whatever the handler throws. After an error nothing is recorded.
+   *   when the handler swallowed a database error; ConfigurationError inside `dataSource.transaction()` without its
+   *   manager; and whatever the handler throws. After an error nothing is recorded.
    */
   process<T>(
     message: InboxMessage,
@@ -91,7 +92,7 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
-      const call = handlerCall(message.consumer, options.method);
+      const call = handlerCall(message, options.method);
       const checked = async (manager: EntityManager): Promise<T> => refuseLazyResult(call.name, await handler(manager));
       const apply: Apply<T> = (manager, limits, first) =>
         this.apply(manager, entry, this.store.record(manager, entry, limits, first), message, checked);
@@ -163,7 +164,7 @@ export class InboxService {
     };
     await this.telemetry.processingBatch(consumer, events, () =>
       this.withTransientAsUnavailable(message, () =>
-        this.inNewTransaction(message, apply, { call: handlerCall(consumer), signal }),
+        this.inNewTransaction(message, apply, { call: handlerCall({ consumer, isDelivery: true }), signal }),
       ),
     );
   }
@@ -319,9 +320,13 @@ export class InboxService {
   }
 }
 
-function handlerCall(consumer: string, method?: { readonly where: string }): ManagedCall {
+function handlerCall(
+  { consumer, isDelivery }: Pick<InboxMessage, 'consumer' | 'isDelivery'>,
+  method?: { readonly where: string },
+): ManagedCall {
   return {
     kind: 'handler',
+    isDelivery,
     isRepeatable: true,
     name: method ? `${method.where}()` : `the handler of consumer "${consumer}"`,
   };

@@ -11,7 +11,7 @@ import { type TransactionClient, transactionClientFor } from './connection/trans
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 import { runJoinedCall } from './scope/joined-call.js';
 import { ambientScope, currentScopes, type ManagedCall, runInScope, type Scope } from './scope/scope.js';
-import { admitWrite } from './scope/separate-writes.js';
+import { admitRecord, admitWrite } from './scope/separate-writes.js';
 import { committedError, connectionLostError, rolledBackError } from './transaction-errors.js';
 import { enlistDataSource } from './typeorm/ambient-hooks.js';
 import { enclosingPlainTransaction, isOfLeftTransaction, type PlainTransaction } from './typeorm/plain-transaction.js';
@@ -132,11 +132,12 @@ export class TransactionContext {
     const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
     if (scope === undefined) {
       // The methods for webhook endpoints, which use the reserve, have their own transaction by design.
-      const mayStandAlone = options.call.kind === 'handler' || currentContext().reserveUser?.isRunning;
+      const mayStandAlone = options.call.isDelivery || currentContext().reserveUser?.isRunning;
       const call = {
         ...options.call,
         unjoined: mayStandAlone ? undefined : enclosingPlainTransaction(this.dataSource),
       };
+      if (call.kind === 'handler' && call.unjoined !== undefined) await admitRecord(call.unjoined);
       return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work, {
         ...options,
         call,

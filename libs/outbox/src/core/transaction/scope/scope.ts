@@ -20,6 +20,8 @@ interface UnjoinedTransaction {
 /** A managed transaction: one function of the application that runs in a scope. */
 export interface ManagedCall {
   readonly kind: 'method' | 'callback' | 'handler';
+  /** A route, a listener or a broker's handler. Its work is all inside the call, so it may commit apart from its caller. */
+  readonly isDelivery?: boolean | undefined;
   /** A repetition does no harm, as for a handler or an erasure. It may then commit inside another DataSource's call. */
   readonly isRepeatable?: boolean;
   /** Names the function in errors. */

@@ -51,6 +51,20 @@ export function admitWrite<T>(runner: QueryRunner, what: string, send: () => Pro
   return unjoined.commits().then((hasCommitted) => (hasCommitted ? retry() : Promise.reject(rolledBackError())));
 }
 
+/** Like `admitWrite`, for the record of the application's own `inbox.process()`, which is sent with its BEGIN. */
+export async function admitRecord(unjoined: NonNullable<ManagedCall['unjoined']>): Promise<void> {
+  if (unjoined.state === 'open') {
+    const error = asRefusal(
+      new ConfigurationError(
+        `process() would record the event in a transaction of its own, which would stay if its caller's dataSource.transaction() rolled back. Pass the caller's manager, as in process(message, handler, { manager }), or set "currentManager" in InboxModule if @Transactional opens it. ${SEPARATE_ON_PURPOSE}`,
+      ),
+    );
+    unjoined.refusal ??= error;
+    throw error;
+  }
+  if (!(await unjoined.commits())) throw rolledBackError();
+}
+
 /** The innermost scope of a managed transaction that keeps the running code from writing on this runner. */
 function scopeSeparatedFrom(runner: QueryRunner): Scope | undefined {
   for (const scope of currentScopes()) {
