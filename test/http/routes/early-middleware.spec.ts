@@ -4,6 +4,7 @@ import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { TypeOrmModule } from '@nestjs/typeorm';
+import express from 'express';
 import { enableInboxRoutes, InboxModule } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
@@ -112,8 +113,32 @@ describe('on Express, middleware that is added before enableInboxRoutes()', () =
     );
   });
 
+  const hiding = (_error: unknown, request: unknown, response: ServerResponse, _next: unknown) =>
+    acknowledge(request, response);
+  const passing = (error: unknown, _request: unknown, _response: unknown, next: (error: unknown) => void) =>
+    next(error);
+
+  it.each<[string, Setup['prepare']]>([
+    ['at every path', (app) => app.use(fail).use(hiding)],
+    ['at the path where it is mounted', (app) => app.use(fail).use('/events', hiding)],
+    ['behind another error handler', (app) => app.use(passing).use(fail).use(hiding)],
+    ['in a router', (app) => app.use(express.Router().use(fail, hiding))],
+    ['in a router with a path', (app) => app.use('/events', express.Router().use(fail, hiding))],
+    ['in a route', (app) => Object(app.getHttpAdapter().getInstance()).post('/events', fail, hiding)],
+  ])('fails, and an equally early error handler %s cannot acknowledge the event', async (_, prepare) => {
+    const request = await startWith(prepare);
+    expect(await request('/events')).toBe(500);
+  });
+
+  it("keeps an early error handler's status at other paths and methods", async () => {
+    const request = await startWith((app) => app.use('/v2', express.Router().use(fail, hiding)).use(fail, hiding));
+    expect([await request('/handshake'), await request('/v2/events'), await request('/events', 'GET')]).toEqual([
+      200, 200, 200,
+    ]);
+  });
+
   it('can serve a request at the path of an inbox route, as a proxy does', async () => {
-    const request = await startWith((app) => app.use('/events', acknowledge));
+    const request = await startWith((app) => app.use(hiding).use('/events', acknowledge).use(hiding));
     expect(await request('/events')).toBe(200);
   });
 });

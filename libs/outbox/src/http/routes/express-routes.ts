@@ -43,10 +43,19 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   const express = adapter.getInstance<Express>();
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
   const { stack } = express._router ?? express.router;
-  const marker = stack.at(-1);
+  const marker = stack.at(-1) as Layer; // added above
   const predictor = new RoutePredictor(stack, new RouteFilters(app, adapter));
   const bodies = new InboxBodies(adapter, predictor);
   let hasInboxRoute = false;
+
+  /** A layer that is in no router yet. It keeps a failed request for an inbox route from being acknowledged. */
+  function errorLayer(pathOf: (request: ExpressRequest) => string): Layer {
+    express.use(((error, request, response, next) => {
+      withholdIfPredicted(predictor, request, response, pathOf(request));
+      next(error);
+    }) satisfies ErrorMiddleware);
+    return stack.pop() as Layer; // added above
+  }
 
   return (register, { method, path, handler, limit }) => {
     let endpoint: Endpoint | undefined;
@@ -55,12 +64,14 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
       express.use(((request, response, next) =>
         bodies.readIfExpected(request, response, next)) satisfies RouteMiddleware);
       moveLastBefore(stack, (layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)));
-      // An error of earlier middleware skips that layer on its way to the global filters.
-      express.use(((error, request, response, next) => {
-        withholdIfPredicted(predictor, request, response);
-        next(error);
-      }) satisfies ErrorMiddleware);
-      moveLastBefore(stack, (layer) => layer === marker);
+      // An error of earlier middleware skips that layer on its way to an error handler or the global filters.
+      const atRoot = errorLayer(({ path }) => path);
+      precedeErrorHandlers(
+        stack,
+        atRoot,
+        errorLayer(({ baseUrl, path }) => baseUrl + path),
+      );
+      stack.splice(stack.indexOf(marker), 0, atRoot);
     }
     if (limit !== undefined) {
       express[method](path, (request, response, next) => bodies.readIfUnexpected(endpoint, request, response, next));
@@ -71,7 +82,7 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
   };
 }
 
-type ExpressRequest = IncomingMessage & Request & RoutedRequest;
+type ExpressRequest = IncomingMessage & Request & RoutedRequest & { readonly baseUrl: string };
 type Next = (error?: unknown) => void;
 type RouteMiddleware = (request: ExpressRequest, response: ServerResponse, next: Next) => void;
 type ErrorMiddleware = (error: unknown, ...rest: Parameters<RouteMiddleware>) => void;
@@ -80,11 +91,26 @@ function moveLastBefore(stack: Layer[], isPlace: (layer: Layer) => boolean): voi
   stack.splice(stack.findIndex(isPlace), 0, ...stack.splice(-1));
 }
 
+/** Puts `layer` before each error handler of a router or a route, and `inRouters` before those of its mounted routers. */
+function precedeErrorHandlers(layers: Layer[], layer: Layer, inRouters: Layer): void {
+  for (const one of [...layers]) {
+    // Express recognizes an error handler by its four parameters.
+    if (one.handle.length === 4) layers.splice(layers.indexOf(one), 0, layer);
+    precedeErrorHandlers(one.route?.stack ?? [], layer, inRouters);
+    precedeErrorHandlers(one.handle.stack ?? [], inRouters, inRouters);
+  }
+}
+
 /** Withholds a 2xx status if the request would reach an inbox route when the status is written. */
-function withholdIfPredicted(predictor: RoutePredictor, request: ExpressRequest, response: ServerResponse): void {
+function withholdIfPredicted(
+  predictor: RoutePredictor,
+  request: ExpressRequest,
+  response: ServerResponse,
+  path = request.path,
+): void {
   if (request.method === 'OPTIONS') return;
   // Express shortens the path while mounted middleware runs.
-  const withWholePath: ExpressRequest = Object.create(request, { path: { value: request.path } });
+  const withWholePath: ExpressRequest = Object.create(request, { path: { value: path } });
   withholdAcknowledgement(response, () => predictor.predict(withWholePath)?.limit !== undefined);
 }
 

@@ -3,7 +3,7 @@ import type { RouteFilter, RouteFilters } from './route-filters.js';
 interface Handle {
   readonly length: number;
   /** The layers of a mounted router. */
-  readonly stack?: readonly Layer[];
+  readonly stack?: Layer[];
 }
 
 /** An entry of Express's router: middleware, a mounted router or a route. */
@@ -13,7 +13,7 @@ export interface Layer {
   readonly route?: {
     readonly path: unknown;
     readonly methods: Readonly<Record<string, boolean | undefined>>;
-    readonly stack: readonly { readonly method?: string; readonly handle: Handle }[];
+    readonly stack: (Layer & { readonly method?: string })[];
   };
   /** The part of the path that matched last, in the versions whose `match` returns a boolean. */
   readonly path?: string;
