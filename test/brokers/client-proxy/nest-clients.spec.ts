@@ -12,7 +12,11 @@ describe('a ClientRMQ that cannot connect', () => {
   // The transport uses a client with persistent messages itself, instead of a copy.
   const clientWith = async (password: string): Promise<ClientRMQ> =>
     closedAfterTest(
-      new ClientRMQ({ urls: [`amqp://app:${password}@127.0.0.1:${await findFreePort()}`], persistent: true }),
+      new ClientRMQ({
+        urls: [`amqp://app:${password}@127.0.0.1:${await findFreePort()}`],
+        queue: 'shipping',
+        persistent: true,
+      }),
     );
 
   it.each([

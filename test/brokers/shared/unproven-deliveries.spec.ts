@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { ClientKafka, ClientNats, ClientRedis, ClientRMQ, ClientTCP } from '@nestjs/microservices';
+import { ClientKafka, ClientNats, ClientRedis, ClientRMQ, ClientTCP, RmqRecord } from '@nestjs/microservices';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
@@ -38,14 +38,24 @@ it.each([
 });
 
 describe('ClientProxyTransport without "method"', () => {
+  const rmqClient = (options: object): ClientRMQ => new ClientRMQ({ queue: 'shipping', ...options });
+
   it.each([
     ['TCP', () => new ClientTCP({})],
     ['Redis', () => new ClientRedis({})],
     ['NATS', () => new ClientNats({})],
-    ['a topic exchange', () => new ClientRMQ({ wildcards: true })],
-    ['a fanout exchange', () => new ClientRMQ({ exchangeType: 'fanout' })],
-    ['a queue that it does not declare', () => new ClientRMQ({ noAssert: true })],
-    ['a queue whose options prevent its declaration', () => new ClientRMQ({ queueOptions: { noAssert: true } })],
+    ['a topic exchange', () => rmqClient({ wildcards: true })],
+    ['a fanout exchange', () => rmqClient({ exchangeType: 'fanout' })],
+    ['a queue that it does not declare', () => rmqClient({ noAssert: true })],
+    ['a queue whose options prevent its declaration', () => rmqClient({ queueOptions: { noAssert: true } })],
+    ['a queue without a name', () => rmqClient({ queue: undefined })],
+    ['a queue with an empty name', () => rmqClient({ queue: '' })],
+    ['a transient queue', () => rmqClient({ queueOptions: { durable: false } })],
+    ['a queue whose "durable" is null', () => rmqClient({ queueOptions: { durable: null } })],
+    ['a queue that ends with its last consumer', () => rmqClient({ queueOptions: { autoDelete: true } })],
+    ['a queue that ends with its connection', () => rmqClient({ queueOptions: { exclusive: true } })],
+    ['a queue that expires', () => rmqClient({ queueOptions: { expires: 5000 } })],
+    ['a queue that expires by an argument', () => rmqClient({ queueOptions: { arguments: { 'x-expires': 5000 } } })],
   ])('refuses a client for %s, which either method accepts', (_, create) => {
     const client = create();
     expect(() => new ClientProxyTransport({ client })).toThrow('Set "method"');
@@ -54,17 +64,42 @@ describe('ClientProxyTransport without "method"', () => {
 
   it('accepts subclasses with safe settings, and refuses one that sends transient messages', () => {
     class OwnRmq extends ClientRMQ {}
-    const clients = [new OwnRmq({ persistent: true }), new (class extends ClientKafka {})({})];
+    const clients = [new OwnRmq({ queue: 'shipping', persistent: true }), new (class extends ClientKafka {})({})];
     for (const client of clients) new ClientProxyTransport({ client });
-    expect(() => new ClientProxyTransport({ client: new OwnRmq({}) })).toThrow('Set "persistent: true"');
+    expect(() => new ClientProxyTransport({ client: new OwnRmq({ queue: 'shipping' }) })).toThrow(
+      'Set "persistent: true"',
+    );
   });
 
-  it.skipIf(rabbitmq.mayLack)("sends persistent messages with the defaults of Nest's RabbitMQ client", async () => {
-    const { place, channel } = await openRabbitmq();
-    const client = closedAfterTest(new ClientRMQ({ urls: [rabbitmq.url], queue: place }));
+  it.skipIf(rabbitmq.mayLack).each<[string, object]>([
+    ["the defaults of Nest's client", {}],
+    ['a durable queue', { queueOptions: { durable: true, autoDelete: false, exclusive: false } }],
+    ['a quorum queue', { queueOptions: { arguments: { 'x-queue-type': 'quorum' } } }],
+    ['a queue that is also bound to an exchange', { exchange: 'amq.topic', routingKey: randomUUID() }],
+    ['a client for transient messages', { persistent: false }],
+  ])('stores a persistent message with %s', async (_, options) => {
+    const { channel } = await openRabbitmq();
+    const queue = `test-${randomUUID()}`;
+    onTestFinished(async () => void (await channel.deleteQueue(queue)));
+    const client = closedAfterTest(rmqClient({ urls: [rabbitmq.url], queue, ...options }));
     expect(await publishOne(closedAfterTest(new ClientProxyTransport({ client })))).toEqual(DELIVERED);
-    expect(await channel.get(place, { noAck: true })).toMatchObject({ properties: { deliveryMode: 2 } });
+    expect(await channel.get(queue, { noAck: true })).toMatchObject({ properties: { deliveryMode: 2 } });
   });
+
+  it.skipIf(rabbitmq.mayLack).each([false, undefined])(
+    'stores a persistent message for a record whose "persistent" is %s',
+    async (persistent) => {
+      const { place, channel } = await openRabbitmq();
+      const client = closedAfterTest(rmqClient({ urls: [rabbitmq.url], queue: place }));
+      const options: object = { persistent, priority: 3 };
+      const transport = new ClientProxyTransport({
+        client,
+        encode: ({ envelope }) => new RmqRecord(envelope.id, options),
+      });
+      expect(await publishOne(closedAfterTest(transport))).toEqual(DELIVERED);
+      expect(await channel.get(place, { noAck: true })).toMatchObject({ properties: { deliveryMode: 2, priority: 3 } });
+    },
+  );
 });
 
 describe('a JetStream stream with interest retention', () => {

@@ -44,8 +44,8 @@ export interface ClientProxyTransportOptions {
   readonly pattern?: (event: OutgoingEvent) => unknown;
   /**
    * `send` completes when a `@MessagePattern` handler has processed the event and responded. `emit` completes when the client
-   * has sent it, even if nothing receives it. Required, except for a Kafka client and a RabbitMQ client that declares its
-   * queue: these use `emit`, and wait until the broker has stored the event.
+   * has sent it, even if nothing receives it. Required, except for a Kafka client and a RabbitMQ client that sends to a
+   * named, durable queue that it declares: these use `emit`, and wait until the broker has stored the event.
    */
   readonly method?: 'emit' | 'send';
   /** Returns the value or record to send instead of a CloudEvent, or a promise of it. It must contain the event id. */
@@ -94,7 +94,7 @@ export class ClientProxyTransport implements Transport {
     this.#pattern = pattern ?? (({ envelope }) => envelope.type);
     this.#method = method;
     this.#encoding = resolveEncoding('ClientProxyTransport', encode, (value, { envelope }) =>
-      toCustomPacket(value, envelope.id, client),
+      toCustomPacket(options.method === undefined ? toPersistent(value) : value, envelope.id, client),
     );
     this.#source = requireSource('ClientProxyTransport', source);
     this.#lazyConnection = new LazyConnection({ open: () => this.#open(), close: async () => undefined });
@@ -165,6 +165,12 @@ function unwrapRmqFailure(thrown: unknown): unknown {
   return message === undefined && types.isNativeError(err) ? new ConnectionError(describeError(err)) : thrown;
 }
 
+/** The options of an `RmqRecord` override the client's `persistent`. */
+function toPersistent(value: unknown): unknown {
+  const { constructor: type, data, options } = Object(value);
+  return isClassNamed(type, 'RmqRecord') ? new type(data, { ...options, persistent: true }) : value;
+}
+
 /** Nest's clients have no common place for headers, so the encoded value has to carry the event id itself. */
 export function toCustomPacket(value: unknown, eventId: string, client: object): CustomValue | Dead {
   const record: Record<string, unknown> = Object(value);
@@ -206,8 +212,19 @@ interface ClientOptions {
   readonly persistent?: boolean;
   readonly wildcards?: boolean;
   readonly exchangeType?: string;
+}
+
+/** The queue of a `ClientRMQ`, with the defaults of its version of Nest. */
+interface QueueSettings {
+  readonly queue?: string;
   readonly noAssert?: boolean;
-  readonly queueOptions?: { readonly noAssert?: boolean };
+  readonly queueOptions?: {
+    readonly durable?: boolean;
+    readonly exclusive?: boolean;
+    readonly autoDelete?: boolean;
+    readonly expires?: number;
+    readonly arguments?: Readonly<Record<string, unknown>>;
+  };
 }
 
 /** The used members of Nest's `ClientKafka` and `ClientRMQ`. */
@@ -234,14 +251,26 @@ function optionsOf(client: object): ClientOptions {
 
 /** @throws ConfigurationError if the client's `emit` can complete for an event that no broker keeps. */
 function requireAcknowledgingClient(client: object): void {
-  const { wildcards, exchangeType, noAssert, queueOptions } = optionsOf(client);
-  // ClientRMQ does not notice that a message has reached no queue, so it must have declared the queue itself.
-  const declaresQueue = 'setupChannel' in client && !(noAssert ?? queueOptions?.noAssert);
-  const sendsToQueue = declaresQueue && !wildcards && exchangeType !== 'fanout';
-  if (sendsToQueue || 'subscribeToResponseOf' in client) return;
+  if ('subscribeToResponseOf' in client) return;
+  const risk =
+    'setupChannel' in client ? findQueueRisk(client) : 'cannot tell whether anything has received an emitted event';
+  if (risk === undefined) return;
   throw new ConfigurationError(
-    `ClientProxyTransport: this client cannot tell whether anything has received an emitted event. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`,
+    `ClientProxyTransport: this client ${risk}. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`,
   );
+}
+
+/** `ClientRMQ` does not notice that a message has reached no queue, so it must send to a lasting one that it has declared. */
+function findQueueRisk(client: object): string | undefined {
+  const { wildcards, exchangeType } = optionsOf(client);
+  const { queue, noAssert, queueOptions }: QueueSettings = client;
+  const { durable = true, exclusive, autoDelete, expires, arguments: queueArguments } = queueOptions ?? {};
+  if (wildcards || exchangeType === 'fanout') return 'sends to an exchange, which may have no queue for an event';
+  if (!queue) return 'names no "queue"';
+  if (noAssert) return 'does not declare its queue, which may be missing';
+  if (!durable) return 'has a queue that is not durable';
+  const isTemporary = exclusive || autoDelete || (expires ?? queueArguments?.['x-expires']) !== undefined;
+  return isTemporary ? 'has a queue that RabbitMQ deletes when it is not in use' : undefined;
 }
 
 /**
