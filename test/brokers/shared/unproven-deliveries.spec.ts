@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { jetstreamManager } from '@nats-io/jetstream';
+import { jetstreamManager, type RetentionPolicy } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { ClientKafka, ClientNats, ClientRedis, ClientRMQ, ClientTCP, RmqRecord } from '@nestjs/microservices';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
-import { NatsTransport } from 'nestjs-transactional-outbox/nats';
+import { NatsTransport, type NatsTransportOptions } from 'nestjs-transactional-outbox/nats';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
@@ -103,31 +103,67 @@ describe('ClientProxyTransport without "method"', () => {
 });
 
 describe('a JetStream stream with interest retention', () => {
-  async function openStream(server: { servers: string; user?: string; pass?: string }) {
+  async function openStream(
+    server: { servers: string; user?: string; pass?: string },
+    retention: RetentionPolicy = 'interest',
+  ) {
     const name = `test-${randomUUID()}`;
     const manager = await jetstreamManager(closedAfterTest(await connect(server)));
-    await manager.streams.add({ name, subjects: [`${name}.>`], storage: 'memory', retention: 'interest' });
+    const config = { name, subjects: [`${name}.>`], storage: 'memory' as const };
+    await manager.streams.add({ ...config, retention });
     onTestFinished(async () => void (await manager.streams.delete(name)));
     return {
       subject: () => `${name}.order`,
-      addConsumer: () => manager.consumers.add(name, { durable_name: 'shipping', ack_policy: 'explicit' }),
-      deleteConsumer: () => manager.consumers.delete(name, 'shipping'),
+      addConsumer: (filter = 'order') =>
+        manager.consumers.add(name, {
+          durable_name: filter,
+          ack_policy: 'explicit',
+          filter_subject: `${name}.${filter}`,
+        }),
+      replace: () => manager.streams.delete(name).then(() => manager.streams.add({ ...config, retention: 'limits' })),
       count: async () => (await manager.streams.info(name)).state.messages,
     };
   }
 
-  it.skipIf(nats.mayLack)('gets events only while it has a consumer', async () => {
-    const { subject, addConsumer, deleteConsumer, count } = await openStream({ servers: nats.url });
-    const transport = closedAfterTest(new NatsTransport({ nats: nats.url, subject }));
-    const event = outgoingEvent();
-    const waits = { kind: 'unreachable', error: expect.stringContaining('Create its consumer') };
-    expect(await publishOne(transport, event)).toEqual(waits);
+  /** Publishes three batches, and counts the requests that are not their events. */
+  async function countLookups(options: Omit<NatsTransportOptions, 'nats'>): Promise<number> {
+    const connection = await connect({ servers: nats.url });
+    const transport = closedAfterTest(new NatsTransport({ nats: async () => connection, ...options }));
+    for (const _ of [1, 2, 3]) expect(await publishOne(transport)).toEqual(DELIVERED);
+    return connection.stats().outMsgs - 3;
+  }
+
+  it.skipIf(nats.mayLack).each([[[]], [['invoice']], [['order']]])(
+    'is refused with consumers of %j, until a stream that keeps events replaces it',
+    async (filters) => {
+      const { subject, addConsumer, replace, count } = await openStream({ servers: nats.url });
+      for (const filter of filters) await addConsumer(filter);
+      const transport = closedAfterTest(new NatsTransport({ nats: nats.url, subject }));
+      const event = outgoingEvent();
+      const waits = { kind: 'unreachable', error: expect.stringContaining('"allowInterestRetention: true"') };
+      for (const _ of [1, 2]) expect(await publishOne(transport, event)).toEqual(waits);
+      expect(await count()).toBe(0);
+      await replace();
+      expect(await publishOne(transport, event)).toEqual(DELIVERED);
+      expect(await count()).toBe(1);
+    },
+  );
+
+  it.skipIf(nats.mayLack)('gets events without any lookup if it is allowed', async () => {
+    const { subject, addConsumer, count } = await openStream({ servers: nats.url });
     await addConsumer();
-    expect(await publishOne(transport, event)).toEqual(DELIVERED);
-    expect(await count()).toBe(1);
-    await deleteConsumer();
-    expect(await publishOne(transport)).toEqual(waits);
+    expect(await countLookups({ subject, allowInterestRetention: true })).toBe(0);
+    expect(await count()).toBe(3);
   });
+
+  it.skipIf(nats.mayLack).each(['limits', 'workqueue'] as const)(
+    'is told apart from %s retention once for each connection',
+    async (retention) => {
+      const { subject, count } = await openStream({ servers: nats.url }, retention);
+      expect(await countLookups({ subject })).toBe(2); // the name of the stream, and its configuration
+      expect(await count()).toBe(3);
+    },
+  );
 
   it.skipIf(mayLackNatsServer)("gets the events of a user who may not read the stream's state", async () => {
     const users = [

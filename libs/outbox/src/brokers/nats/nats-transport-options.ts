@@ -18,6 +18,8 @@ export interface NatsTransportOptions {
   readonly subject?: (event: OutgoingEvent) => string;
   /** Milliseconds to wait for the acknowledgement of the stream; default 5,000. */
   readonly ackTimeoutMs?: number;
+  /** Also publishes to a stream with interest retention, which drops an event that no consumer selects; default false. */
+  readonly allowInterestRetention?: boolean;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
   readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
@@ -28,6 +30,7 @@ const OPTION_NAMES: OptionNames<NatsTransportOptions> = {
   nats: 'opaque',
   subject: true,
   ackTimeoutMs: true,
+  allowInterestRetention: 'boolean',
   encode: true,
   source: true,
 };
@@ -40,6 +43,7 @@ export function resolveNatsOptions(options: NatsTransportOptions) {
     connect: connector('NatsTransport', options.nats),
     subject: options.subject ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
     ackTimeoutMs: requireWhole('NatsTransport', 'ackTimeoutMs', options.ackTimeoutMs ?? 5000),
+    allowInterestRetention: options.allowInterestRetention ?? false,
     encoding: resolveEncoding('NatsTransport', options.encode, toCustomMessage),
     source: requireSource('NatsTransport', options.source),
   };

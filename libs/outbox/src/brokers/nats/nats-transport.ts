@@ -18,7 +18,7 @@ import { percentEncode } from '../../formats/message.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
-import { deniedOperation, StreamInterest } from './stream-interest.js';
+import { deniedOperation, StreamRetention } from './stream-retention.js';
 
 /** Defined by the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
@@ -30,7 +30,8 @@ interface NatsMessage extends CloudEventMessage {
 interface JetStreamSession {
   readonly connection: NatsConnection;
   readonly client: JetStreamClient;
-  readonly interest: StreamInterest;
+  /** Undefined if any retention is allowed. */
+  readonly retention: StreamRetention | undefined;
 }
 
 /**
@@ -67,7 +68,7 @@ export class NatsTransport implements Transport {
     return this.#lazyConnection.publish(batch, signal, async (session) => {
       const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
       const { encoded, outcomes } = encodedBatch;
-      const dropping = session.interest.findDropping(encoded.map(({ message }) => message.subject));
+      const dropping = session.retention?.findDropping(encoded.map(({ message }) => message.subject));
       const publishing = encoded.map(async ({ event, message }) => {
         const outcome = await this.#publishOne(session, event, message, dropping, signal);
         if (outcome !== undefined) outcomes.set(event, outcome);
@@ -88,7 +89,7 @@ export class NatsTransport implements Transport {
     const session: JetStreamSession = {
       connection,
       client: jetstream(connection),
-      interest: new StreamInterest(connection),
+      retention: this.#options.allowInterestRetention ? undefined : new StreamRetention(connection),
     };
     void connection.closed().then(() => this.#lazyConnection.drop(session));
     return session;
@@ -106,15 +107,15 @@ export class NatsTransport implements Transport {
     session: JetStreamSession,
     event: OutgoingEvent,
     message: NatsMessage,
-    dropping: Promise<ReadonlyMap<string, string>>,
+    dropping: Promise<ReadonlyMap<string, string>> | undefined,
     signal: AbortSignal,
   ): Promise<PublishOutcome | undefined> {
     const { subject } = message;
     try {
-      const unread = (await dropping).get(subject);
+      const refused = (await dropping)?.get(subject);
       if (signal.aborted) return undefined;
-      if (unread !== undefined) {
-        const error = `the stream "${unread}" has interest retention and no consumer, so it would drop the event. Create its consumer.`;
+      if (refused !== undefined) {
+        const error = `the stream "${refused}" has interest retention, so it drops an event that no consumer selects. Use a stream with limits retention, or set "allowInterestRetention: true" to accept that.`;
         return { kind: 'unreachable', error };
       }
       const { stream, seq, duplicate } = await session.client.publish(subject, message.body, {

@@ -1,22 +1,22 @@
-import { jetstreamManager, type StreamInfo } from '@nats-io/jetstream';
+import { jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { errors, type NatsConnection } from '@nats-io/transport-node';
 import { subjectsOverlap } from './server/subjects.js';
 
 const REQUEST_TIMEOUT_MS = 2000;
 
 /**
- * Finds the streams that would acknowledge a message and drop it: those with interest retention and no consumer. They must
- * be found before a publish, because such a stream also remembers the message's id, and drops a retry as a duplicate.
+ * Finds the streams with interest retention, which acknowledge and drop a message that no consumer selects. They must be
+ * found before a publish, because such a stream also remembers the message's id, and drops a retry as a duplicate.
  */
-export class StreamInterest {
-  /** The streams with another retention, which are read once per connection. */
-  private readonly retaining = new Map<string, StreamInfo>();
+export class StreamRetention {
+  /** The accepted streams, which are read once per connection. A refused one is read again, as it may have been replaced. */
+  private readonly retaining = new Map<string, StreamConfig>();
   private isReadable = true;
 
   constructor(private readonly connection: NatsConnection) {}
 
   /**
-   * Maps each subject whose stream would drop a message to the name of that stream.
+   * Maps each subject whose stream has interest retention to the name of that stream.
    *
    * @throws the client's error if the user may not receive any response.
    */
@@ -24,21 +24,20 @@ export class StreamInterest {
     const dropping = new Map<string, string>();
     const streams = new Set(this.retaining.values());
     for (const subject of new Set(subjects)) {
-      const known = [...streams].find(({ config }) => config.subjects?.some((one) => subjectsOverlap(one, subject)));
+      const known = [...streams].find((config) => config.subjects?.some((one) => subjectsOverlap(one, subject)));
       const stream = known ?? (this.isReadable ? await this.read(subject) : undefined);
       if (stream === undefined) continue;
       streams.add(stream);
-      const { config, state } = stream;
-      if (config.retention !== 'interest') this.retaining.set(config.name, stream);
-      else if (state.consumer_count === 0) dropping.set(subject, config.name);
+      if (stream.retention === 'interest') dropping.set(subject, stream.name);
+      else this.retaining.set(stream.name, stream);
     }
     return dropping;
   }
 
-  private async read(subject: string): Promise<StreamInfo | undefined> {
+  private async read(subject: string): Promise<StreamConfig | undefined> {
     try {
       const { streams } = await jetstreamManager(this.connection, { checkAPI: false, timeout: REQUEST_TIMEOUT_MS });
-      return await streams.info(await streams.find(subject));
+      return (await streams.info(await streams.find(subject))).config;
     } catch (error) {
       if (deniedOperation(error) === 'subscription') throw error;
       // An account may publish without access to the API. If the stream is missing, the publish reports that.
