@@ -18,6 +18,7 @@ import { closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-
 
 const STREAM = 'outbox.event.order';
 const GROUP = { streams: [STREAM], group: 'shipping', takeOverAfterMs: 1000 };
+const UNCONFIRMED = { kind: 'unreachable', error: expect.stringContaining('"minReplicas: 0"') };
 
 interface RedisNode extends BrokerServer {
   readonly client: Redis;
@@ -39,6 +40,13 @@ async function startPair(flavour: RedisFlavour): Promise<{ primary: RedisNode; r
   await primary.client.set('replicated', 1);
   await expect.poll(() => primary.client.wait(1, 100), PATIENT).toBe(1);
   return { primary, replica };
+}
+
+function openBoth(redis: string, minReplicas: number): (RedisStreamsTransport | BullmqTransport)[] {
+  return [
+    closedAfterTest(new RedisStreamsTransport({ redis, minReplicas })),
+    closedAfterTest(new BullmqTransport({ redis, queue: 'emails', minReplicas })),
+  ];
 }
 
 for (const flavour of REDIS_FLAVOURS) {
@@ -91,6 +99,32 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     for (const transport of open({ minReplicas: 0 })) await publishAll(transport, [1]);
   });
 
+  it.each<[string, string[], RegExp]>([
+    ['has no WAIT', ['--rename-command', 'WAIT', ''], /unknown command/],
+    ['denies WAIT', ['--user', 'default', 'on', 'nopass', '~*', '+@all', '-wait'], /NOPERM/],
+    ['has no replica', [], /0 responded/],
+  ])('with minReplicas, nothing is written to a Redis that %s', async (_, args, cause) => {
+    const { url, client } = attach(await startRedisServer('redis', args));
+    for (const transport of openBoth(url, 1)) {
+      await expect(transport.connect()).rejects.toThrow(cause);
+      expect(await publishOne(transport)).toMatchObject(UNCONFIRMED);
+    }
+    expect(await client.keys('*')).toEqual([]);
+    for (const transport of openBoth(url, 0)) await publishAll(transport, [1]);
+  });
+
+  it('with minReplicas, an event is written only once while the replica is gone', async () => {
+    const { primary, replica } = await startPair('redis');
+    const transports = openBoth(primary.url, 1);
+    for (const transport of transports) await publishAll(transport, [1]);
+    await replica.client.replicaof('NO', 'ONE');
+    const probeAll = () => Promise.all(transports.map(async (transport) => (await publishOne(transport)).kind));
+    expect(await probeAll()).toEqual(['unreachable', 'unreachable']);
+    await primary.client.flushall();
+    expect(await probeAll()).toEqual(['unreachable', 'unreachable']);
+    expect(await primary.client.keys('*')).toEqual([]);
+  });
+
   it('does not take a failed search for replicas as proof that there are none', async () => {
     const { primary } = await startPair('redis');
     const info = () => Promise.reject(new Error('Command timed out'));
@@ -107,7 +141,7 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis })), [1]);
   });
 
-  it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {
+  it('with minReplicas in a cluster, writes only to a node that has those replicas', async () => {
     const seed = attach(await startRedisCluster());
     // A replication client is a replica as far as WAIT is concerned. Only the seed node gets one.
     attach(await startRedisServer('redis', ['--replicaof', '127.0.0.1', `${seed.port}`]));
@@ -117,7 +151,15 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     const [onSeed, elsewhere] = [{ aggregateType: '{b}' }, { aggregateType: '{a}' }]; // slots 3300 and 15495
     await expect.poll(() => publishOne(transport, outgoingEvent(onSeed)), PATIENT).toEqual({ kind: 'delivered' });
     await publishAll(transport, [1, 2, 3, 4, 5, 6, 7, 8], onSeed);
-    expect(await publishOne(transport, outgoingEvent(elsewhere))).toMatchObject({ kind: 'unreachable' });
+    const toQueue = (queue: string) =>
+      publishOne(closedAfterTest(new BullmqTransport({ redis: () => new Cluster([seed.url]), queue, minReplicas: 1 })));
+    expect(await toQueue('{b}')).toEqual({ kind: 'delivered' });
+
+    const outcomes = await Promise.all([publishOne(transport, outgoingEvent(elsewhere)), toQueue('{a}')]);
+    const cluster = new Cluster([seed.url]);
+    onTestFinished(() => cluster.disconnect());
+    expect(await cluster.exists('outbox.event.{a}', 'bull:{a}:id')).toBe(0);
+    expect(outcomes).toMatchObject([UNCONFIRMED, UNCONFIRMED]);
   });
 
   it('does not let a supplied client reconnect and resend on its own', async () => {

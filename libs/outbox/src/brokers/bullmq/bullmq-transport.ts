@@ -20,7 +20,13 @@ import {
 import { isDead, toCloudEventJson } from '../../formats/cloud-event-message.js';
 import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/custom-message.js';
 import { encodeBatch, resolveEncoding } from '../../formats/encode-batch.js';
-import { closeClient, errorOutcome, needsNewConnection, openSender } from '../redis-streams/redis-client.js';
+import {
+  closeClient,
+  errorOutcome,
+  needsNewConnection,
+  openSender,
+  waitForReplicas,
+} from '../redis-streams/redis-client.js';
 import {
   clientFactory,
   type RedisStreamsTransportOptions,
@@ -101,7 +107,6 @@ function urlOf(redis: BullmqTransportOptions['redis']): string | undefined {
 }
 
 const READY_TIMEOUT_MS = 10_000;
-const REPLICATION_TIMEOUT_MS = 2000;
 
 interface Connection {
   readonly client: ReturnType<ResolvedBullmqOptions['createClient']>;
@@ -167,6 +172,8 @@ export class BullmqTransport implements Transport {
   /** Avoids `addBulk()`, which rejects as a whole if one job is invalid. */
   async #addAll(connection: Connection, events: readonly OutgoingEvent[]): Promise<PublishOutcome[]> {
     const { encoded, outcomes } = encodeBatch(events, (event) => this.#jobOf(event));
+    const unconfirmed = connection.client.isCluster ? await this.#waitForReplicas(connection) : undefined;
+    if (unconfirmed !== undefined) return events.map((event) => outcomes.get(event) ?? unconfirmed);
     await Promise.all(
       encoded.map(({ event, message: { name, data, options } }) =>
         connection.queue.add(name, data, options).catch((error: unknown) => {
@@ -174,7 +181,7 @@ export class BullmqTransport implements Transport {
         }),
       ),
     );
-    const added = outcomes.size < events.length ? await this.#replicate(connection) : unanswered;
+    const added = outcomes.size < events.length ? ((await this.#waitForReplicas(connection)) ?? delivered) : unanswered;
     return events.map((event) => outcomes.get(event) ?? added);
   }
 
@@ -188,18 +195,13 @@ export class BullmqTransport implements Transport {
     return isDead(data) ? data : { name, data, options };
   }
 
-  async #replicate(connection: Connection): Promise<PublishOutcome> {
+  /** Undefined if enough replicas have confirmed, or none has to. */
+  async #waitForReplicas(connection: Connection): Promise<Unreachable | undefined> {
     const { minReplicas } = this.#options;
-    if (!minReplicas) return delivered;
-    // In a cluster, the key sends the pipeline to the node that has the queue.
-    const pipeline = connection.client.pipeline().exists(connection.queue.toKey('id'));
-    const replies = await pipeline
-      .wait(minReplicas, REPLICATION_TIMEOUT_MS)
-      .exec()
-      .catch(() => null);
-    if (Number(replies?.[1]?.[1]) >= minReplicas) return delivered;
-    this.#lazyConnection.discard(connection); // the replicas may be following a new primary
-    return { kind: 'unreachable', error: `Redis did not confirm the job on ${minReplicas} replica(s).` };
+    if (!minReplicas) return undefined;
+    const unconfirmed = await waitForReplicas(connection.client, minReplicas, connection.queue.toKey('id'));
+    if (unconfirmed !== undefined) this.#lazyConnection.discard(connection); // the replicas may be following a new primary
+    return unconfirmed;
   }
 }
 

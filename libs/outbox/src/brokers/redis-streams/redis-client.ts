@@ -2,10 +2,17 @@ import { type Cluster, type Redis, ReplyError } from 'ioredis';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { withDeadline } from '../../core/support/timing.js';
-import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
+import {
+  delivered,
+  held,
+  type PublishOutcome,
+  type Unreachable,
+  withCause,
+} from '../../core/transport/publish-outcome.js';
 import { unanswered } from '../shared/sending/lazy-connection.js';
 
 const OPEN_TIMEOUT_MS = 10_000;
+export const REPLICATION_TIMEOUT_MS = 2000;
 
 /**
  * Waits until a client is ready, then turns off its reconnection: ioredis would resend unanswered and queued commands on
@@ -68,27 +75,69 @@ async function requireDatabase(client: Redis | Cluster): Promise<void> {
 const OTHER_THAN_SELECT = /^(NOAUTH|BUSY|LOADING)\b/;
 
 /**
- * Opens the client of a transport.
+ * Opens the client of a transport. An event that cannot be confirmed would be written again by every retry, so WAIT must
+ * succeed before the first write. Each node of a cluster has its own replicas, so there the caller checks before each write.
  *
  * @throws ConfigurationError if Redis has replicas and `minReplicas` is not set: a failover would lose acknowledged events.
+ * @throws ConnectionError if fewer than `minReplicas` respond.
  */
 export async function openSender<T extends Redis | Cluster>(client: T, minReplicas: number | undefined): Promise<T> {
   await openClient(client);
-  if (minReplicas !== undefined) return client;
-  const replication = await withDeadline('Redis', OPEN_TIMEOUT_MS, client.info('replication')).catch(
-    async (error: unknown) => {
-      // Redis may refuse INFO, for example to a user without that permission.
-      if (Object(error).name === 'ReplyError') return '';
-      await closeClient(client);
-      throw error;
-    },
-  );
+  try {
+    if (minReplicas === undefined) await withDeadline('Redis', OPEN_TIMEOUT_MS, refuseReplicas(client));
+    if (!minReplicas || client.isCluster) return client;
+    const unconfirmed = await withDeadline('Redis', OPEN_TIMEOUT_MS, waitForReplicas(client, minReplicas));
+    if (unconfirmed !== undefined) throw new ConnectionError(unconfirmed.error);
+    return client;
+  } catch (error) {
+    await closeClient(client);
+    throw error;
+  }
+}
+
+async function refuseReplicas(client: Redis | Cluster): Promise<void> {
+  const replication = await client.info('replication').catch((error: unknown) => {
+    // Redis may refuse INFO, for example to a user without that permission.
+    if (Object(error).name === 'ReplyError') return '';
+    throw error;
+  });
   const replicas = /^connected_slaves:([1-9]\d*)/m.exec(replication)?.[1];
-  if (replicas === undefined) return client;
-  await closeClient(client);
+  if (replicas === undefined) return;
   throw new ConfigurationError(
     `Redis has replicas, and a failover can lose acknowledged events. Set "minReplicas" to ${replicas}, or to 0 to accept that.`,
   );
+}
+
+/**
+ * Returns undefined when enough replicas have everything that the connection has written. Writes nothing, and never rejects.
+ *
+ * @param key selects the node of a cluster.
+ */
+export async function waitForReplicas(
+  client: Redis | Cluster,
+  minReplicas: number,
+  key?: string,
+): Promise<Unreachable | undefined> {
+  // WAIT has no key, so it follows a command that has one. Senders already have the permission for EVAL.
+  const pipeline =
+    client.isCluster && key !== undefined ? client.pipeline().eval('return 0', 1, key) : client.pipeline();
+  const replies = await pipeline
+    .wait(minReplicas, REPLICATION_TIMEOUT_MS)
+    .exec()
+    .catch((error: Error): Reply[] => [[error, undefined]]);
+  return unconfirmedOutcome(replies?.at(-1), minReplicas);
+}
+
+type Reply = readonly [error: Error | null, result: unknown];
+
+/** Undefined if the reply to WAIT counts enough replicas. */
+export function unconfirmedOutcome(reply: Reply | undefined, minReplicas: number): Unreachable | undefined {
+  const [error, replicas = 0] = reply ?? [];
+  if (Number(replicas) >= minReplicas) return undefined;
+  return {
+    kind: 'unreachable',
+    error: `WAIT did not confirm ${minReplicas} replica(s) of Redis: ${error?.message.trim() ?? `${replicas} responded`}. If this Redis has no replicas or does not support WAIT, set "minReplicas: 0".`,
+  };
 }
 
 export async function closeClient(client: Redis | Cluster): Promise<void> {

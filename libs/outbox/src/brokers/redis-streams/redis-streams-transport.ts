@@ -14,14 +14,21 @@ import { invalidEncoding } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName } from '../shared/sending/message-names.js';
-import { closeClient, errorOutcome, needsNewConnection, openSender, replyOutcome } from './redis-client.js';
+import {
+  closeClient,
+  errorOutcome,
+  needsNewConnection,
+  openSender,
+  REPLICATION_TIMEOUT_MS,
+  replyOutcome,
+  unconfirmedOutcome,
+  waitForReplicas,
+} from './redis-client.js';
 import {
   type RedisStreamsTransportOptions,
   type ResolvedRedisStreamsOptions,
   resolveRedisStreamsOptions,
 } from './redis-streams-transport-options.js';
-
-const REPLICATION_TIMEOUT_MS = 2000;
 
 interface StreamMessage extends CloudEventMessage {
   readonly stream: string;
@@ -106,6 +113,12 @@ export class RedisStreamsTransport implements Transport {
     entries: readonly EncodedEvent<CloudEventMessage>[],
     outcomes: Map<OutgoingEvent, PublishOutcome>,
   ): Promise<void> {
+    const { minReplicas } = this.#options;
+    const unconfirmed = minReplicas && client.isCluster && (await waitForReplicas(client, minReplicas, stream));
+    if (unconfirmed) {
+      for (const { event } of entries) outcomes.set(event, unconfirmed);
+      return this.#discard(client, unconfirmed);
+    }
     const values = entries.flatMap(({ event, message }) => {
       const fields = fieldsOf(message);
       return [orderedKey(event) ?? '', fields.length, ...fields];
@@ -123,15 +136,11 @@ export class RedisStreamsTransport implements Transport {
     if (!minReplicas) return (await client.appendEvents(stream, ...args)).map(replyOutcome);
     // WAIT covers the writes of its own connection. In a cluster, only a pipeline sends both commands to the same node.
     const pipeline = client.pipeline().eval(APPEND_EVENTS_LUA, 1, stream, ...args);
-    const [[error, replies] = [], [waitError, replicas] = []] =
-      (await pipeline.wait(minReplicas, REPLICATION_TIMEOUT_MS).exec()) ?? [];
+    const [[error, replies] = [], waitReply] = (await pipeline.wait(minReplicas, REPLICATION_TIMEOUT_MS).exec()) ?? [];
     if (!Array.isArray(replies)) throw error;
     const results = replies.map(replyOutcome);
-    if (Number(replicas) >= minReplicas) return results;
-    const unconfirmed: PublishOutcome = {
-      kind: 'unreachable',
-      error: `Redis did not confirm the entry on ${minReplicas} replica(s): ${waitError?.message ?? `${replicas} responded`}.`,
-    };
+    const unconfirmed = unconfirmedOutcome(waitReply, minReplicas);
+    if (unconfirmed === undefined) return results;
     this.#discard(client, unconfirmed); // the replicas may be following a new primary
     return results.map((result) => (result.kind === 'delivered' ? unconfirmed : result));
   }
