@@ -177,13 +177,38 @@ describe.skipIf(mayLackKafka)('on Kafka', () => {
     const queue = await openTopic();
     const all = new RegExp(`^${queue.place}`);
     const audit = inboxController('audit', on(all));
-    const controllers = [audit, inboxController('rest', on(all), {}), inboxController('shipping', on(queue.place))];
+    const controllers = [audit, inboxController('shipping', on(queue.place))];
     const { parked, committed } = await startConsumer(queue.consumer(), controllers);
     await publish(queue);
     await expect.poll(queue.remaining).toBe(0);
     expect(await parked.list()).toMatchObject([{ consumer: 'audit', error: expect.stringContaining(queue.place) }]);
     await parked.redrive();
     expect(await committed()).toEqual(['audit', 'shipping']);
+  });
+
+  it('a regular expression without types is refused beside the handler of a topic, unless it lists that topic', async () => {
+    const queue = await openTopic();
+    const all = new RegExp(`^${queue.place}`);
+    const start = (...patterns: unknown[]) =>
+      startConsumer(queue.consumer(), [
+        inboxController('audit', on(...patterns), {}),
+        inboxController('shipping', on(queue.place)),
+      ]);
+    await expect(start(all)).rejects.toThrow(`audit.handle would miss "${queue.place}"`);
+    const { committed } = await start(all, queue.place);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit', 'shipping']);
+  });
+
+  it('a record is parked for a regular expression without types that yields to another one', async () => {
+    const queue = await openTopic();
+    const { parked, committed } = await startConsumer(queue.consumer(), [
+      inboxController('shipping', on(new RegExp(`^${queue.place}$`))),
+      inboxController('audit', on(new RegExp(`^${queue.place}`)), {}),
+    ]);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    expect([await committed(), await parked.list()]).toMatchObject([['shipping'], [{ consumer: 'audit' }]]);
   });
 
   it("the start fails if another handler takes the default topic of a regular expression's event class", async () => {

@@ -1,6 +1,7 @@
 import { Dependencies, type Type } from '@nestjs/common';
-import { MessagePattern, Transport } from '@nestjs/microservices';
+import { EventPattern, MessagePattern, type MicroserviceOptions, Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
+import { findFreePort } from 'embedded-postgres-server';
 import { AggregateId, type InboxSource, OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OrderPlaced } from '../../core/inbox/inbox-app.js';
@@ -110,13 +111,53 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ, where a sender can choose any pa
     expect([await committed(), await queue.remaining()]).toEqual([['shipping'], 0]);
   });
 
-  it('a wildcard without types gets what no other pattern selects', async () => {
+  it.each<[string, string, Type, MicroserviceOptions[]]>([
+    ['an inbox handler', 'order.placed', inboxController('shipping', on('order.placed')), []],
+    ['an earlier wildcard', '*.placed', inboxController('shipping', on('*.placed')), []],
+    ['an ordinary handler', 'order.placed', controller('Metrics', on('order.placed')), []],
+    [
+      'a handler of two servers',
+      'order.placed',
+      controller('Metrics', on('order.placed')),
+      [{ strategy: new CustomServer() }],
+    ],
+  ])('a wildcard without types is refused if it yields to %s', async (_, pattern, other, servers) => {
+    const consumer = (await openRabbitmq()).consumer({ wildcards: true });
+    const starting = startConsumer([consumer, ...servers], [other, inboxController('audit', on('order.*'), {})]);
+    await expect(starting).rejects.toThrow(misses('audit', pattern));
+  });
+
+  it.each<[string, string[], object, string[]]>([
+    ['that pattern', ['order.*', 'order.placed'], {}, ['audit', 'audit', 'shipping']],
+    ['its types', ['order.*'], { events: ['order.paid'] }, ['audit', 'shipping']],
+  ])('a wildcard starts beside an exact pattern if it lists %s', async (_, patterns, options, consumers) => {
     const queue = await openRabbitmq();
-    const controllers = [inboxController('shipping', on('order.placed')), inboxController('rest', on('order.*'), {})];
-    const { committed } = await startConsumer(queue.consumer({ wildcards: true }), controllers);
+    const controllers = [
+      inboxController('shipping', on('order.placed')),
+      inboxController('audit', on(...patterns), options),
+    ];
+    const { committed, parked } = await startConsumer(queue.consumer({ wildcards: true }), controllers);
     await publish(queue);
     await publish(queue, PAID);
-    await expect.poll(committed).toEqual(['rest', 'shipping']);
+    await expect.poll(committed).toEqual(consumers);
+    expect(await parked.list()).toEqual([]);
+  });
+
+  it('a wildcard without types starts beside patterns that take none of its events', async () => {
+    const queue = await openRabbitmq();
+    const tcp = { transport: Transport.TCP, options: { host: '127.0.0.1', port: await findFreePort() } } as const;
+    const { committed } = await startConsumer(
+      [queue.consumer({ wildcards: true }), tcp],
+      [
+        inboxController('audit', on('*', 'order.*'), {}),
+        inboxController('billing', on('invoice.sent', 'unreadable'), {}),
+        controller('Query', MessagePattern('order.find')),
+        controller('Cache', EventPattern<string>('order.cached', Transport.TCP)),
+        controller('Rest', on('#')),
+      ],
+    );
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit']);
   });
 
   it.each(['order.placed', '*.placed'])('a wildcard is refused if %s takes a type that it names', async (pattern) => {
@@ -280,6 +321,17 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
       ]);
     await expect(start('>')).rejects.toThrow(misses('audit', 'order.placed'));
     await start('payments.>');
+  });
+
+  it("yield only to a subject of the stream, if its handler may be meant for Nest's NATS server", async () => {
+    const queue = await openJetStream();
+    const start = (subject: string) =>
+      startConsumer(
+        [queue.consumer(), { transport: Transport.NATS, options: { servers: [nats.url] } }],
+        [inboxController('audit', on('>'), {}), controller('Feed', on(subject))],
+      );
+    await expect(start(queue.place)).rejects.toThrow(misses('audit', queue.place));
+    await start('cache.clear');
   });
 
   it('are refused if they take every type, and would yield to an exact subject', async () => {

@@ -99,12 +99,12 @@ export class RoutingCheck {
     return Object.create(broker, { accept: { value: accept } });
   }
 
-  /** The handlers that name their types, and have a wildcard that matches the message's topic. */
+  /** The handlers that have a wildcard that matches the message's topic. */
   wildcardHandlersOf({ topic }: BrokerMessage): HandlerMethod[] {
     const { subscriptions, routing } = this.server;
     return subscriptions
       .filter(({ pattern }) => topic !== undefined && routing?.yieldsTo(pattern, topic))
-      .flatMap(({ methods }) => methods.filter((method) => this.typesOf(method).length > 0));
+      .flatMap(({ methods }) => methods);
   }
 
   private park(broker: BrokerMessage, methods: readonly HandlerMethod[], type: string): Promise<void> | undefined {
@@ -166,24 +166,31 @@ export class RoutingCheck {
   private async hides(other: Subscription, method: HandlerMethod, routing: Routing): Promise<boolean> {
     const name = other.pattern;
     const patterns = patternsOf(method, this.server);
-    // An ordinary handler may be meant for requests, or for a server such as Nest's TCP server.
-    const mayBeUnrelated = other.methods.length === 0 && (!other.isEvent || this.servers.some((one) => !one.routing));
-    if (typeof name !== 'string' || name === UNREADABLE || mayBeUnrelated || patterns.includes(name)) return false;
+    if (typeof name !== 'string' || name === UNREADABLE || patterns.includes(name)) return false;
+    if (await this.mayBeUnrelated(other, routing)) return false;
     const { routesByType } = this.server;
-    // On Nest's servers, a wildcard without types is the only way to handle what no other pattern selects.
     const isTaken = (type: string): boolean =>
       type === name ||
       (routing.yieldsTo(name, type) && patterns.some((one) => routing.yieldsTo(one, type)) && !patterns.includes(type));
     const { types, knownClasses = [] } = this.handlers.require(method);
     const isDefaultTopic =
       !routesByType && knownClasses.some(({ aggregateType }) => name === `outbox.event.${aggregateType}`);
-    if (!(types ? isDefaultTopic || [...types].some(isTaken) : routesByType)) return false;
+    if (types && !isDefaultTopic && ![...types].some(isTaken)) return false;
     if (patterns.some((pattern) => routing.yieldsTo(pattern, name))) return true;
     if (!routesByType || (await this.isAnyPlace(name))) return false;
     for (const pattern of patterns) {
       if ((await routing.isPlace(pattern)) && (await this.arrivesIn(String(pattern), other))) return true;
     }
     return false;
+  }
+
+  /** A handler without the inbox may be meant for requests, or for a server such as Nest's TCP server. */
+  private async mayBeUnrelated({ pattern, isEvent, methods }: Subscription, routing: Routing): Promise<boolean> {
+    if (methods.length > 0) return false;
+    if (!isEvent) return true;
+    // Nest's servers subscribe to every pattern, and the library's servers read their places in any case.
+    const isReceived = !this.server.routesByType || (await routing.isPlace(pattern)) === true;
+    return !isReceived && this.servers.some((one) => !one.routing);
   }
 
   /** Whether the pattern's type is known to arrive in this place. */
