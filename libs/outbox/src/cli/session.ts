@@ -3,6 +3,7 @@ import { EXTRA_NAMES, OUTBOX_OPTION_NAMES } from '../core/config/option-names.js
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
 import { DataSourceClient } from '../core/database/application-clients.js';
+import { hasErrorCode, sqlStateOf } from '../core/database/sql-state.js';
 import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { INBOX_OPTION_NAMES, type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
@@ -21,11 +22,12 @@ import { createOutboxOperations, type OutboxOperations } from '../operations/ope
 import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
 import { RestoredEvents } from '../wal/reader/postgres-reader-store.js';
 import { type ConnectionOptions, connectionFlags, forSameTables } from './command-line.js';
-import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
+import { connectionOptionsOf, databaseIn, loadConfig, readVariables } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
 import { tlsFor, type Variables } from './configuration/tls-variables.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
 import { findOtherTables, type OtherTables, requireNamedSchema } from './other-tables.js';
+import { adviseOnReferences, isSignInFailure } from './sign-in-failure.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export type { ConnectionOptions };
@@ -60,13 +62,9 @@ export class Session {
   }
 
   private optionsFromVariables(): DataSourceOptions {
-    const { env, workingDirectory } = this.terminal;
+    const { env } = this.terminal;
     const { dotenv, url = (dotenv === undefined && env.DATABASE_URL) || undefined } = this.given;
-    const variables = (): Variables => {
-      const file = readEnvFile(dotenv, workingDirectory);
-      return dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
-    };
-    const address = url === undefined ? databaseIn(variables()) : { url };
+    const address = url === undefined ? databaseIn(this.variables()) : { url };
     if (address === undefined) {
       throw new UsageError(
         'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
@@ -74,16 +72,22 @@ export class Session {
     }
     // node-postgres reads the environment's PGSSLMODE, so a file cannot weaken it.
     const tls = tlsFor('url' in address ? address.url : address.host, () => [
-      variables(),
+      this.variables(),
       { PGSSLMODE: env.PGSSLMODE },
     ]);
     return { type: 'postgres', ...address, ...tls };
   }
 
-  /** @throws Failure when the database is unreachable, or is a standby and the command writes. */
+  /** With a configuration file, `--dotenv` is already in the environment, and `.env` is not read. */
+  private variables(): Variables {
+    const { env, workingDirectory } = this.terminal;
+    return this.config === undefined ? readVariables(this.given.dotenv, workingDirectory, env) : env;
+  }
+
+  /** @throws Failure when the database is unreachable, rejects the login, or is a standby and the command writes. */
   async dataSource(): Promise<DataSource> {
     if (this.opened !== undefined) return this.opened;
-    this.opened = await connect(this.connectionOptions);
+    this.opened = await connect(this.connectionOptions, () => this.variables());
     await requireNamedSchema(this.opened, this.given, this.config);
     const { emptyUrlSource } = this;
     if (emptyUrlSource !== undefined) this.terminal.log(await emptyUrlWarning(emptyUrlSource, this.opened));
@@ -191,7 +195,7 @@ export class Session {
   async requireConfiguredDatabase(): Promise<void> {
     if (this.given.url === undefined || this.configured === undefined) return;
     const chosen = await new DatabaseInspection(await this.dataSource()).identity();
-    const own = await connect(this.configured);
+    const own = await connect(this.configured, () => this.variables());
     try {
       if (own.options.type === 'postgres' && (await new DatabaseInspection(own).identity()) === chosen) return;
     } finally {
@@ -298,6 +302,7 @@ function outboxServices(
 
 const CONNECT_TIMEOUT_MS = 10_000;
 const POOL_SIZE = 2;
+const TLS_REFERENCE = 'For TLS, see "Connecting" in docs/operations/cli.md.';
 
 /** Options of TypeORM and node-postgres that select a server or a database. */
 const ADDRESS = new Set(['replication', 'connectionString', 'stream', 'host', 'port', 'database']);
@@ -305,9 +310,9 @@ const ADDRESS = new Set(['replication', 'connectionString', 'stream', 'host', 'p
 /**
  * Connects to the application's database without synchronizing or migrating it.
  *
- * @throws Failure if the database is unreachable.
+ * @throws Failure if the database is unreachable or rejects the login.
  */
-export async function connect(options: DataSourceOptions): Promise<DataSource> {
+async function connect(options: DataSourceOptions, variables: () => Variables): Promise<DataSource> {
   const isPostgres = options.type === 'postgres';
   const dataSource = new DataSource({
     ...options,
@@ -329,10 +334,25 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
   try {
     return await dataSource.initialize();
   } catch (error) {
+    if (isSignInFailure(error)) {
+      const advice = [
+        'Check the user, the password and what the server allows them.',
+        ...adviseOnReferences(options, variables),
+      ];
+      // pg_hba.conf can require TLS.
+      if (sqlStateOf(error) === '28000') advice.push(TLS_REFERENCE);
+      throw new Failure(
+        `the sign-in to ${describeAddress(options)} failed: ${describeError(error)}. ${advice.join(' ')}`,
+        error,
+      );
+    }
+    if (hasErrorCode(error, /^[0-9A-Z]{5}$/)) {
+      throw new Failure(`${describeAddress(options)} refused the connection: ${describeError(error)}.`, error);
+    }
     const tlsAdvice =
       isPostgres && options.ssl
         ? 'The settings ask for TLS. To trust a private certificate, set NODE_EXTRA_CA_CERTS; to override them, end the URL with ?sslmode=no-verify or ?sslmode=disable.'
-        : 'For TLS, see "Connecting" in docs/operations/cli.md.';
+        : TLS_REFERENCE;
     throw new Failure(
       `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. ${tlsAdvice}`,
       error,

@@ -10,6 +10,7 @@ import { loadTypeScript } from '../init/project.js';
 import { UsageError } from '../terminal.js';
 import type { LoadedConfig } from './outbox-config.js';
 import type { Variables } from './tls-variables.js';
+import { expandReferences, refuseUnsetReference } from './variable-references.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
 const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
@@ -31,7 +32,8 @@ export async function loadConfig(
   if (found === undefined) return undefined;
   const path = resolve(workingDirectory, found);
   if (!existsSync(path)) throw new UsageError(`the configuration file ${path} does not exist. Check --config.`);
-  if (dotenv !== undefined) Object.assign(process.env, readEnvFile(dotenv, workingDirectory));
+  if (dotenv !== undefined)
+    Object.assign(process.env, expandReferences(readEnvFile(dotenv, workingDirectory), process.env));
   const advice = (): string => (dotenv === undefined && hasUnreadEnvFile(workingDirectory) ? ENV_FILE_ADVICE : '');
   const given = await importFile(path)
     .then(exportedConfig)
@@ -133,8 +135,16 @@ function compileDecorators(source: string, directory: string): string {
   });
 }
 
+/** The environment and the expanded variables of a file. The environment overrides `.env`, but not a file that is named. */
+export function readVariables(file: string | undefined, workingDirectory: string, environment: Variables): Variables {
+  const entries = Object.entries(readEnvFile(file, workingDirectory));
+  const applied = file === undefined ? entries.filter(([name]) => environment[name] === undefined) : entries;
+  const inherited = file === undefined ? environment : { ...environment, DATABASE_URL: undefined };
+  return { ...inherited, ...expandReferences(Object.fromEntries(applied), environment) };
+}
+
 /** The variables of `file`, or of `.env` if it exists. @throws UsageError when the file cannot be read as text. */
-export function readEnvFile(file: string | undefined, workingDirectory: string): Variables {
+function readEnvFile(file: string | undefined, workingDirectory: string): Variables {
   const path = resolve(workingDirectory, file ?? '.env');
   if (file === undefined && !statSync(path, { throwIfNoEntry: false })?.isFile()) return {};
   let bytes: Buffer;
@@ -152,11 +162,14 @@ export type DatabaseAddress = { readonly url: string } | { readonly host: string
 
 /** Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`. @throws UsageError if ambiguous or invalid. */
 export function databaseIn(variables: Variables): DatabaseAddress | undefined {
-  if (variables.DATABASE_URL) return { url: expandUrl(variables.DATABASE_URL, variables) };
+  if (variables.DATABASE_URL) return { url: checkedUrl(variables.DATABASE_URL, variables) };
   const found = ['DATABASE_', 'DB_', 'POSTGRES_', 'TYPEORM_', 'PG'].flatMap((prefix) => {
     const read = (...names: string[]) => names.map((name) => variables[prefix + name]).find(Boolean);
     const [host, database, port = '5432'] = [read('HOST'), read('NAME', 'DATABASE', 'DB'), read('PORT')];
     if (host === undefined || database === undefined) return [];
+    for (const name of ['HOST', 'PORT', 'NAME', 'DATABASE', 'DB', 'USERNAME', 'USER']) {
+      refuseUnsetReference(prefix + name, read(name) ?? '', variables);
+    }
     if (!/^\d+$/.test(port))
       throw new UsageError(`${prefix}PORT is ${JSON.stringify(port)}, which is not a port number.`);
     const credentials = { username: read('USERNAME', 'USER'), password: read('PASSWORD', 'PASS') };
@@ -168,12 +181,10 @@ export function databaseIn(variables: Variables): DatabaseAddress | undefined {
   );
 }
 
-function expandUrl(template: string, variables: Variables): string {
-  const url = template.replace(/\$\{(\w+)(?::-([^}]*))?\}/g, (_, name: string, fallback?: string) => {
-    const value = variables[name] || (fallback ?? variables[name]);
-    if (value === undefined) throw new UsageError(`DATABASE_URL refers to ${name}, which is not set.`);
-    return value;
-  });
+const PASSWORD_IN_URL = /(?<=\/\/[^:/]*:).*(?=@)|(?<=[?&]password=)[^&]*/g;
+
+function checkedUrl(url: string, variables: Variables): string {
+  refuseUnsetReference('DATABASE_URL', url.replace(PASSWORD_IN_URL, ''), variables);
   if (/^(postgres(ql)?:|socket:|\/)/i.test(url)) return url;
   throw new UsageError(
     'DATABASE_URL in the environment file does not start with postgres://. Check its value and quotes.',
