@@ -13,6 +13,7 @@ import {
   OutboxService,
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import superagent from 'superagent';
 import { DataSource } from 'typeorm';
@@ -156,6 +157,19 @@ describe('a message with a URL', () => {
     const { stored, all } = await textsOf(error);
     expect(stored).toContain(shown);
     expect(all).not.toContain('SECRET');
+  });
+
+  it("keeps only its host in the outcome of the application's own transport", async () => {
+    const transport = Object.assign(new MemoryTransport(), {
+      publish: async (batch: readonly unknown[]) => batch.map(() => ({ kind: 'dead', error: message })),
+    });
+    const app = await start({
+      outbox: { destinations: { notes: { transport } }, routes: [{ events: [NoteAdded], to: ['notes'] }] },
+    });
+    await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new NoteAdded()));
+    await drain(app);
+    expect(await app.get(DataSource).query('select last_error from outbox_delivery')).toEqual([{ last_error: shown }]);
+    expect(logs.join()).not.toContain('SECRET');
   });
 
   it('keeps only its host in the log of a callback after the commit', async () => {

@@ -7,6 +7,7 @@ import { DeliveryError } from '../../support/errors.js';
 import { describeErrorInDetail } from '../../support/log-text.js';
 import type { SlotRelease } from '../../support/long-run-limiter.js';
 import { waitFor, within } from '../../support/timing.js';
+import { withoutUrlPaths } from '../../support/url-paths.js';
 import {
   delivered,
   held,
@@ -79,7 +80,7 @@ export async function publishChains(
     const values = given.every(({ outcome }) => outcome.kind === 'delivered')
       ? []
       : [...stored, ...sendables.flatMap(({ event }) => valuesToMask(event.envelope.payload))];
-    const callOutcomes = values.length === 0 ? given : given.map((callOutcome) => maskOutcome(callOutcome, values));
+    const callOutcomes = given.map((callOutcome) => maskOutcome(callOutcome, values));
     const results = takeResults(chains, sendables, callOutcomes);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];
@@ -225,13 +226,16 @@ function keepSensitiveValues({ envelope, sensitivePaths }: ClaimedDelivery): str
   return values;
 }
 
-/** Masks sensitive values in the text of an outcome, before it is logged or stored. Hooks still get the original error. */
+/** Masks the paths of URLs and sensitive values in the text of an outcome, before it is logged or stored. Hooks still get the original error. */
 function maskOutcome(callOutcome: CallOutcome, values: readonly string[]): CallOutcome {
   const { outcome } = callOutcome;
   if (outcome.kind === 'delivered' || outcome.kind === 'held') return callOutcome;
-  if (outcome.kind === 'defer')
-    return { ...callOutcome, outcome: { ...outcome, reason: maskText(outcome.reason, values) } };
-  return { ...callOutcome, outcome: withCause({ ...outcome, error: maskText(outcome.error, values) }, outcome.cause) };
+  const mask = (text: string): string => maskText(withoutUrlPaths(text), values);
+  const masked =
+    outcome.kind === 'defer'
+      ? { ...outcome, reason: mask(outcome.reason) }
+      : { ...outcome, error: mask(outcome.error) };
+  return { ...callOutcome, outcome: withCause(masked, 'cause' in outcome ? outcome.cause : undefined) };
 }
 
 /** How long a transport may take at shutdown to return its outcomes. */
