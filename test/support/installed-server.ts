@@ -3,7 +3,7 @@ import { findServer, prerequisitesOf, type ServerName } from 'local-servers';
 export interface InstalledServer {
   /** Whether its tests are skipped. Never true in CI, where they fail instead. */
   readonly mayLack: boolean;
-  /** Its jars or its conda prefix. Throws when it is not installed. */
+  /** Its jars, or the prefix that has its `bin`. Throws when it is not installed. */
   folder(): string;
 }
 

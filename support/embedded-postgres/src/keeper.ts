@@ -2,6 +2,7 @@ import { chown, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { locateBinaries } from './locate-binaries.js';
+import { readBinaries } from './postgres-binaries.js';
 import { PostgresServer } from './postgres-server.js';
 import { findServerAccount } from './server-account.js';
 import type { EmbeddedPostgresOptions } from './start-embedded-postgres.js';
@@ -25,7 +26,9 @@ try {
     account,
     settings: options.settings ?? {},
     standbyOf: options.standbyOf,
-    binaries: await locateBinaries(directory, account),
+    binaries: await (options.bin === undefined
+      ? locateBinaries(directory, account)
+      : readBinaries(options.bin, account, 0)),
   });
   process.stdout.write(`${server.url}\n`);
   await Promise.race([

@@ -21,13 +21,17 @@ export interface PostgresBinaries {
  * The programs in this folder.
  * @throws Error when one is missing, is too old, or cannot be run by the account.
  */
-export async function readBinaries(folder: string, account?: ServerAccount): Promise<PostgresBinaries> {
+export async function readBinaries(
+  folder: string,
+  account?: ServerAccount,
+  oldestMajor = OLDEST_MAJOR,
+): Promise<PostgresBinaries> {
   // A link may lead to `postgres` alone, and `initdb` looks for it beside itself.
   const real = dirname(await realpath(join(folder, `postgres${SUFFIX}`)));
   const binaries = { initdb: join(real, `initdb${SUFFIX}`), postgres: join(real, `postgres${SUFFIX}`) };
   await execute(binaries.initdb, ['--version'], { ...account });
   const { stdout } = await execute(binaries.postgres, ['--version'], { ...account });
   const major = Number(/\d+/.exec(stdout)?.[0]);
-  if (major >= OLDEST_MAJOR) return { ...binaries, major };
-  throw new Error(`${stdout.trim()} is older than ${OLDEST_MAJOR}`);
+  if (major >= oldestMajor) return { ...binaries, major };
+  throw new Error(`${stdout.trim()} is older than ${oldestMajor}`);
 }

@@ -9,6 +9,8 @@ export interface EmbeddedPostgresOptions {
   readonly settings?: Readonly<Record<string, string>>;
   /** Superuser connection to a server that this one follows, as its standby; by default it begins empty. */
   readonly standbyOf?: string;
+  /** The folder of the programs, of any version; by default `POSTGRES_BIN`, or an installed version. */
+  readonly bin?: string;
 }
 
 export interface EmbeddedPostgres {

@@ -2,10 +2,11 @@ import { execFile, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
+import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { unpackDebianPostgres } from './debian-postgres.js';
 
 const POM = fileURLToPath(new URL('../maven/pom.xml', import.meta.url));
 const INSTALL_TIMEOUT_MS = 15 * 60_000;
@@ -13,7 +14,8 @@ const INSTALL_TIMEOUT_MS = 15 * 60_000;
 /** Written last, so that an interrupted installation is repeated. */
 const MARKER = '.installed';
 
-type Origin = { readonly mavenProfile: string } | { readonly condaPackage: string };
+type Origin =
+  { readonly mavenProfile: string } | { readonly condaPackage: string } | { readonly debianPostgres: number };
 
 const ORIGINS = {
   kafka: { mavenProfile: 'kafka' },
@@ -22,6 +24,8 @@ const ORIGINS = {
   'rabbitmq-4': { condaPackage: 'rabbitmq-server=4.2.5' },
   'redis-6': { condaPackage: 'redis-server=6.2.6' },
   valkey: { condaPackage: 'valkey-server=9.1.0' },
+  'postgresql-13': { condaPackage: 'postgresql=13.23' },
+  'postgresql-19': { debianPostgres: 19 },
   'node-22': { condaPackage: 'nodejs=22.22.3' },
 } as const satisfies Record<string, Origin>;
 
@@ -31,10 +35,11 @@ export const SERVER_NAMES = Object.keys(ORIGINS) as readonly ServerName[]; // Ob
 
 /** The programs that must be on the path to install a server. */
 export function prerequisitesOf(name: ServerName): string {
+  if ('debianPostgres' in ORIGINS[name]) return "apt and Debian's archive keyring";
   return 'mavenProfile' in ORIGINS[name] ? 'Java 17 and Maven' : 'micromamba';
 }
 
-/** The folder of an installed server: its jars, or its conda prefix. Jars count only where Java can run them. */
+/** The folder of an installed server: its jars, or the prefix that has its `bin`. Jars count only where Java can run them. */
 export function findServer(name: ServerName): string | undefined {
   if ('mavenProfile' in ORIGINS[name] && !hasJava()) return undefined;
   const folder = folderOf(name);
@@ -48,9 +53,8 @@ export async function installServer(name: ServerName): Promise<string> {
   const problem = `Could not install ${name}, which needs ${prerequisitesOf(name)}`;
   if ('mavenProfile' in ORIGINS[name] && !hasJava()) throw new Error(`${problem}: Java 17 or later was not found.`);
   await rm(folder, { recursive: true, force: true });
-  const [program, ...args] = installCommand(ORIGINS[name], folder);
   try {
-    await promisify(execFile)(program, args, { timeout: INSTALL_TIMEOUT_MS });
+    await install(ORIGINS[name], folder);
   } catch (error) {
     // Maven reports its errors on standard output.
     const output = error instanceof Error && 'stdout' in error ? String(error.stdout) : '';
@@ -60,20 +64,25 @@ export async function installServer(name: ServerName): Promise<string> {
   return folder;
 }
 
-function installCommand(origin: Origin, folder: string): readonly [string, ...string[]] {
+function install(origin: Origin, folder: string): Promise<unknown> {
+  const run = (program: string, ...args: string[]): Promise<unknown> =>
+    promisify(execFile)(program, args, { timeout: INSTALL_TIMEOUT_MS });
+  if ('debianPostgres' in origin) return unpackDebianPostgres(origin.debianPostgres, folder);
   if ('condaPackage' in origin) {
-    return ['micromamba', 'create', '-y', '-q', '-p', folder, '-c', 'conda-forge', origin.condaPackage];
+    return run('micromamba', 'create', '-y', '-q', '-p', folder, '-c', 'conda-forge', origin.condaPackage);
   }
   const copy = ['dependency:copy-dependencies', '-DincludeScope=runtime', `-DoutputDirectory=${folder}`];
-  return ['mvn', '-B', '-q', '-f', POM, '-P', origin.mavenProfile, ...copy];
+  return run('mvn', '-B', '-q', '-f', POM, '-P', origin.mavenProfile, ...copy);
 }
 
 /** The name contains a hash of the pinned versions, so changing them installs again. */
 function folderOf(name: ServerName): string {
   const origin: Origin = ORIGINS[name];
-  const pinned = 'condaPackage' in origin ? origin.condaPackage : readFileSync(POM);
+  const pinned = 'mavenProfile' in origin ? readFileSync(POM) : Object.values(origin).join();
   const hash = createHash('sha256').update(pinned).digest('hex').slice(0, 8);
-  const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
+  // For root, PostgreSQL runs under another account, which cannot enter root's home.
+  const isShared = name.startsWith('postgresql') && userInfo().uid === 0;
+  const cache = isShared ? '/var/cache' : process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
   return join(cache, 'nestjs-transactional-outbox', `${name}-${hash}`);
 }
 
