@@ -7,6 +7,7 @@ import { type DestinationMarks, listMarks } from '../../core/dispatch/diagnostic
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { type ApiAccess, findApiAccess } from '../../core/schema/api-roles.js';
 import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/find-index.js';
+import { findTriggerObstacle, type TriggerObstacle } from '../../core/schema/order-trigger.js';
 import { READ_SAMPLED_SQL } from '../../core/schema/sampling.sql.js';
 import type { IndexBuild } from '../../core/schema/step-plan.js';
 import { detectPooler } from '../../core/support/detect-pooler.js';
@@ -97,6 +98,10 @@ export class DatabaseInspection {
 
   apiAccess(relations: readonly string[]): Promise<ApiAccess | undefined> {
     return findApiAccess(this.dataSource, relations);
+  }
+
+  triggerObstacle(names: OutboxNames): Promise<TriggerObstacle | undefined> {
+    return findTriggerObstacle(this.client, names);
   }
 
   /** The columns whose values the planner's statistics keep or will keep, each with the statement that ends this. */

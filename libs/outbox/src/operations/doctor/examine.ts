@@ -81,6 +81,16 @@ const tableStateCheck: Check = {
   },
 };
 
+/** Not run at startup, where OutboxModule makes the same check. */
+const orderTriggerCheck: Check = {
+  name: 'order trigger',
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
+    const obstacle = outbox && (await database.triggerObstacle(outbox.names));
+    return obstacle && problem(obstacle.found, obstacle.advice);
+  },
+};
+
 /** Finds events that were queued out of order while the id sequence was behind, even if it has since caught up. */
 const queueOrderCheck: Check = {
   name: 'queue order',
@@ -103,6 +113,7 @@ const TABLE_CHECKS: readonly Check[] = [
   indexesCheck,
   tableStateCheck,
   webhookEndpointsCheck,
+  orderTriggerCheck,
   queueOrderCheck,
   leaseCheck,
   retryScheduleCheck,
