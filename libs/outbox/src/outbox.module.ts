@@ -53,6 +53,7 @@ import {
   prunedListeners,
 } from './core/listeners/listener-inbox-options.js';
 import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
+import { requireOrderTrigger } from './core/schema/order-trigger.js';
 import { outboxComponent } from './core/schema/outbox-schema.js';
 import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { LocalNotifier } from './core/support/background.js';
@@ -404,6 +405,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
   }
 
   private async checkTables(): Promise<void> {
+    await requireOrderTrigger(new DataSourceClient(this.dataSource), this.names);
     await requireArchive(new DataSourceClient(this.dataSource), this.names, this.options);
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     if (this.options.startUpChecks !== 'off') await warnOfWalOnly(this.dataSource, this.names);
