@@ -20,6 +20,7 @@ import {
 import { lockTablesSql } from './lock-tables.js';
 import { betweenTransactions, callerTransactionOf, markNewTables, retryTransaction } from './migration-transaction.js';
 import { type MigrationLog, MigrationWait, type Settings, warnInNestLog } from './migration-wait.js';
+import { refuseOldServer } from './server-version.js';
 import { type IndexBuild, indexBuildsOf, namesUsedBy, statementsWithout, tablesCreatedBy } from './step-plan.js';
 
 /**
@@ -133,6 +134,7 @@ export async function applyStep(
   log = warnInNestLog,
 ): Promise<void> {
   if (component.dialect.name === 'sqlite') return applySqliteStep(runner, component, step);
+  await refuseOldServer(runner);
   const run = { runner, component, step, log };
   const caller = await callerTransactionOf(runner, component);
   if (caller === 'none') return applyOnItsOwn(run);

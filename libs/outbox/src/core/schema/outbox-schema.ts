@@ -23,6 +23,7 @@ import { streamingDispatch } from './migrations/outbox-0005-streaming-dispatch.j
 import { failingReceivers } from './migrations/outbox-0006-failing-receivers.js';
 import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.js';
 import { orderByDefault } from './migrations/outbox-0008-order-by-default.js';
+import { REFUSE_OLD_SERVER_SQL } from './server-version.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
 /** The outbox's tables. Never change a released step; add a new one. */
@@ -122,7 +123,8 @@ export function componentSql(component: SchemaComponent, { from = 0 }: SchemaSql
       `-- ${component.name} ${step.version}: ${step.name}`,
       ...(isLive ? liveStep(component, step) : plainStep(component, step)),
     ]);
-  const statements = isLive ? [...LIVE_PREAMBLE, ...steps] : steps;
+  const guards = component.dialect.name === 'postgres' ? [REFUSE_OLD_SERVER_SQL] : [];
+  const statements = [...(isLive ? LIVE_PREAMBLE : []), ...guards, ...steps];
   return `${statements.map((text) => (text.startsWith('--') ? text : `${text};`)).join('\n')}\n`;
 }
 

@@ -12,6 +12,7 @@ import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate, reachable } from './migrate.js';
 import { applicationSchemaOf, refuseDefaultSchema, typeOrmSchemaOf } from './named-schema.js';
 import { type OutdatedTables, outdatedTablesError, unmigratedTablesError } from './outdated-tables.js';
+import { refuseOldServer } from './server-version.js';
 import { tablesCreatedBy } from './step-plan.js';
 
 export interface ExpectedTables extends Omit<OutdatedTables, 'version'> {
@@ -93,6 +94,7 @@ export class SchemaStartup {
   private async check(tables: ExpectedTables): Promise<number | undefined> {
     const { dataSource, component } = tables;
     refuseInMemoryDriver(dataSource);
+    if (component.dialect.name === 'postgres') await reachable(() => refuseOldServer(dataSource));
     if (tables.usesDefaultSchema)
       refuseDefaultSchema(await reachable(() => applicationSchemaOf(dataSource)), tables.moduleName);
     const version = await findOutdatedVersion(dataSource, component, tables.mode);
