@@ -11,6 +11,7 @@ import { InProcessTransport } from '../core/listeners/transport/in-process-trans
 import type { SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
 import { outboxComponent } from '../core/schema/outbox-schema.js';
+import { refuseOldServer } from '../core/schema/server-version.js';
 import { LocalNotifier } from '../core/support/background.js';
 import { describeError } from '../core/support/log-text.js';
 import { checkOptions } from '../core/support/options.js';
@@ -88,6 +89,7 @@ export class Session {
   async dataSource(): Promise<DataSource> {
     if (this.opened !== undefined) return this.opened;
     this.opened = await connect(this.connectionOptions, () => this.variables());
+    if (this.opened.options.type === 'postgres') await refuseOldServer(this.opened);
     await requireNamedSchema(this.opened, this.given, this.config);
     const { emptyUrlSource } = this;
     if (emptyUrlSource !== undefined) this.terminal.log(await emptyUrlWarning(emptyUrlSource, this.opened));
