@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { codeBlocks } from '../docs/pages.js';
 import { captureLog } from '../support/capture-log.js';
-import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { createTestDatabase, serverVersion, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { Order, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../support/outbox-app.js';
 import { mayLackPgBouncer, startPgBouncer } from '../support/pgbouncer.js';
@@ -23,35 +23,43 @@ const emit = (app: OutboxApp, number = 1): Promise<unknown> =>
 const saying = (lines: readonly string[], text: string): Promise<void> =>
   eventually(async () => expect(lines.join('\n')).toContain(text));
 
-describe('a server that does not allow logical replication', () => {
-  let server: EmbeddedPostgres;
-  let database: TestDatabase;
-  beforeAll(async () => {
-    server = await startEmbeddedPostgres({ settings: { wal_level: 'replica', fsync: 'off' } });
-    database = await createTestDatabase(server.url);
-  }, 60_000);
-  afterAll(async () => {
-    await database.drop();
-    await server.stop();
-  });
-
-  it('the relay falls back to polling, and the log, the doctor and "outbox relay switch" name the setting to change', async () => {
-    const lines = captureLog('warn', 'error');
-    const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
-    await saying(lines, POLLED);
-    expect(lines.join('\n')).toContain('wal_level is \\"replica\\": set it to \\"logical\\" in postgresql.conf');
-    expect(lines.join('\n')).toContain('startup check found a problem check="relay server"');
-    await emit(app);
-    await hasQueued(app, 1);
-    await expect(app.module.get(RelayService).switchTo('wal', CHANGE)).rejects.toThrow('nothing was changed');
-    const { code, err } = await outboxHere(['relay', 'switch', 'wal', '--reason', 'to see it', '--yes'], {
-      env: { DATABASE_URL: database.url },
+describe.each(['replica', 'minimal'])(
+  'a server that does not allow logical replication with wal_level = %s',
+  (level) => {
+    let server: EmbeddedPostgres;
+    let database: TestDatabase;
+    beforeAll(async () => {
+      server = await startEmbeddedPostgres({
+        settings: { wal_level: level, max_wal_senders: level === 'minimal' ? '0' : '10' },
+      });
+      database = await createTestDatabase(server.url);
+    }, 60_000);
+    afterAll(async () => {
+      await database.drop();
+      await server.stop();
     });
-    expect([code, err]).toEqual([1, expect.stringContaining('wal_level is "replica"')]);
-    expect(await relayRow(app)).toMatchObject({ mode: 1, slot: null });
-    await app.close();
-  });
-});
+
+    it('the relay falls back to polling, and the log, the doctor and "outbox relay switch" name the setting to change', async ({
+      skip,
+    }) => {
+      skip(level === 'replica' && (await serverVersion(database)) >= 19, 'PostgreSQL 19 allows it');
+      const lines = captureLog('warn', 'error');
+      const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
+      await saying(lines, POLLED);
+      expect(lines.join('\n')).toContain(`wal_level is \\"${level}\\": set it to \\"logical\\" in postgresql.conf`);
+      expect(lines.join('\n')).toContain('startup check found a problem check="relay server"');
+      await emit(app);
+      await hasQueued(app, 1);
+      await expect(app.module.get(RelayService).switchTo('wal', CHANGE)).rejects.toThrow('nothing was changed');
+      const { code, err } = await outboxHere(['relay', 'switch', 'wal', '--reason', 'to see it', '--yes'], {
+        env: { DATABASE_URL: database.url },
+      });
+      expect([code, err]).toEqual([1, expect.stringContaining(`wal_level is "${level}"`)]);
+      expect(await relayRow(app)).toMatchObject({ mode: 1, slot: null });
+      await app.close();
+    });
+  },
+);
 
 describe('the database role of an application with the WAL relay', () => {
   let database: TestDatabase;

@@ -81,6 +81,10 @@ export const MAY_REPLICATE = `(r.rolsuper or r.rolreplication or exists (
     select from pg_roles g where g.rolname = 'rds_replication' and pg_has_role(r.oid, g.oid, 'member')
   ))`;
 
+/** A condition: the server allows a logical slot. From PostgreSQL 19 on, the first such slot raises the level `replica` by itself. */
+export const CAN_DECODE = `(current_setting('wal_level') = 'logical'
+    or current_setting('wal_level') = 'replica' and current_setting('server_version_num')::int >= 190000)`;
+
 /** An expression: a number of milliseconds as an interval. */
 export function milliseconds(number: string): string {
   return `${number} * interval '1 millisecond'`;

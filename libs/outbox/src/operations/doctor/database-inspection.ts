@@ -42,6 +42,7 @@ export interface Replication {
   /** The name of this outbox's slot and publication, even if they do not exist. */
   readonly slot: string;
   readonly walLevel: string;
+  readonly canDecode: boolean;
   readonly maxSlots: number;
   /** The number of slots on the whole server. */
   readonly slots: number;

@@ -37,9 +37,10 @@ export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
 async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
   const { walLevel, slotsAllowed, slotsUsed, sendersAllowed, sendersUsed } = await debezium.replication.settings();
   const slot = await debezium.replication.slot(debezium.slot);
+  // The connector tests the setting itself, also where PostgreSQL could decode without it.
   if (walLevel !== 'logical') {
     return problem(
-      `"wal_level" is ${walLevel}, which does not support logical decoding`,
+      `"wal_level" is ${walLevel}, and Debezium starts only if it is logical`,
       'Set "wal_level" to logical and restart the server. On a managed server, use the provider\'s setting for logical replication.',
     );
   }

@@ -1,4 +1,4 @@
-import { MAY_REPLICATE } from '../../core/database/fragments.sql.js';
+import { CAN_DECODE, MAY_REPLICATE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 // These statements need no privileges and lock nothing. Columns added after PostgreSQL 14 are read through `to_jsonb`,
@@ -92,7 +92,8 @@ where r.rolname = coalesce($1::text, current_user)`;
  */
 export function readRelaySurroundingsSql(names: OutboxNames): string {
   const log = `to_regclass('${names.event.replaceAll("'", "''")}')`;
-  return `select current_setting('wal_level') as wal_level, current_setting('max_replication_slots')::int as max_slots,
+  return `select current_setting('wal_level') as wal_level, ${CAN_DECODE} as can_decode,
+  current_setting('max_replication_slots')::int as max_slots,
   (select count(*) from pg_replication_slots)::int as slots,
   (select ${MAY_REPLICATE} from pg_roles r where r.rolname = current_user) as may_replicate,
   (select nullif(setting::bigint, -1) * 1048576 from pg_settings where name = 'max_slot_wal_keep_size')::float8 as kept_bytes,

@@ -27,6 +27,7 @@ export class RelaySlots {
     const [row] = rows;
     const problems = replicationObstacles({
       walLevel: String(row?.wal_level),
+      canDecode: row?.can_decode === true,
       mayReplicate: row?.may_replicate === true,
       slots: Number(row?.slots),
       maxSlots: Number(row?.max_slots),
@@ -116,15 +117,22 @@ export class RelaySlots {
 
 export interface ReplicationSettings {
   readonly walLevel: string;
+  readonly canDecode: boolean;
   readonly mayReplicate: boolean;
   readonly slots: number;
   readonly maxSlots: number;
 }
 
 /** The reasons why the WAL cannot be read, each with its fix. Empty if the WAL can be read. */
-export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }: ReplicationSettings): string[] {
+export function replicationObstacles({
+  walLevel,
+  canDecode,
+  mayReplicate,
+  slots,
+  maxSlots,
+}: ReplicationSettings): string[] {
   return [
-    ...(walLevel === 'logical'
+    ...(canDecode
       ? []
       : [
           `wal_level is "${walLevel}": set it to "logical" in postgresql.conf (or in the settings of the managed server), and restart the server`,

@@ -1,10 +1,10 @@
-import { MAY_REPLICATE } from '../../core/database/fragments.sql.js';
+import { CAN_DECODE, MAY_REPLICATE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { publicationOf } from './relay-ddl.sql.js';
 import { alternateSlotNameOf, OWN_SLOTS, slotNameOf } from './slot-identity.sql.js';
 
 /** Returns one row with the settings and privileges that logical replication needs. */
-export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,
+export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level, ${CAN_DECODE} as can_decode,
   current_setting('max_replication_slots')::int as max_slots, (select count(*) from pg_replication_slots)::int as slots,
   (select ${MAY_REPLICATE} from pg_roles r where r.rolname = current_user) as may_replicate,
   has_database_privilege(current_database(), 'CREATE') as may_publish,
