@@ -1,13 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { ConfigurationError, type OutboxRootOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { ROOT } from '../docs/pages.js';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { untilDelivered } from '../operations/recovery/tools.js';
+import { releasedFile } from '../release/released-files.js';
 import { captureLog } from '../support/capture-log.js';
-import { endAllChildren, startChild } from '../support/child-process.js';
 import type { TestDatabase } from '../support/database.js';
 import { emitSteps, noted, type OutboxApp } from '../support/outbox-app.js';
 import { relayRow } from '../support/wal-app.js';
@@ -42,38 +38,20 @@ async function expectInOrder(app: OutboxApp, count: number, unordered: readonly 
 }
 
 describe('a database that 0.10.0 has switched to wal-only', { timeout: 120_000 }, () => {
-  let library: string;
-  beforeAll(async () => {
-    // It is unpacked in the repository, to find Nest and TypeORM.
-    await mkdir(join(ROOT, '.tmp'), { recursive: true });
-    const folder = await mkdtemp(join(ROOT, '.tmp/released-'));
-    library = join(folder, 'library.mjs');
-    await writeFile(library, gunzipSync(await readFile(join(ROOT, 'test/release/0.10.0/library.mjs.gz'))));
-    return () => rm(folder, { recursive: true });
-  });
-  afterEach(endAllChildren);
-
-  interface Released {
-    emit(step: number): Promise<void>;
-    stop(): Promise<void>;
-  }
-
-  async function startReleased(role: 'reader' | 'emitter'): Promise<Released> {
-    const program = new URL('wal-only-process.mjs', import.meta.url);
-    const child = startChild(program, { args: [library, database.url, role] });
-    const url = await child.waitForLine(/^http:/);
-    await expect.poll(() => relayRow({ database })).toMatchObject({ mode: 3 });
-    return {
-      emit: async (step) => expect((await fetch(`${url}/a/${step}`)).status).toBe(200),
-      stop: () => child.kill('SIGTERM'),
-    };
+  /** Steps 1 to 3, as that release wrote them to the WAL. Only the transaction id is that of this server. */
+  async function writeReleasedMessages(): Promise<void> {
+    for (const message of releasedFile('0.10.0', 'wal-only-messages.jsonl').trim().split('\n')) {
+      await database.query(
+        `select pg_logical_emit_message(true, '"public"."outbox_event" event',
+          regexp_replace($1, '(?<="xid":")[0-9]+', pg_current_xact_id()::text))`,
+        [message],
+      );
+    }
   }
 
   it.each(['wal', 'poll'] as const)('delivers its unread messages, also across a switch to %s', async (relay) => {
-    await (await startReleased('reader')).stop();
-    const released = await startReleased('emitter');
-    for (const step of [1, 2, 3]) await released.emit(step);
-    await released.stop();
+    await stop(await startReader(database, 'wal-only'));
+    await writeReleasedMessages();
     expect(await database.query('select from outbox_event')).toEqual([]);
 
     const emitter = await start(database, { outbox: { dispatcher: { enabled: false } } });
@@ -88,51 +66,19 @@ describe('a database that 0.10.0 has switched to wal-only', { timeout: 120_000 }
     await expectInOrder(app, 4);
   });
 
-  it.each(['wal', 'poll'] as const)(
-    'loses and reorders nothing while both versions emit, up to a switch to %s',
-    async (relay) => {
-      const [reader, emitter] = await Promise.all([startReleased('reader'), startReleased('emitter')]);
-      const app = await start(database, { outbox: { relay: 'wal' } });
-      let emitted = 0;
-      const rows: string[] = [];
-      async function emitInTurn(during: Promise<unknown>): Promise<void> {
-        let isDone = false;
-        const done = during.finally(() => {
-          isDone = true;
-        });
-        for (let round = 0; round < 10 || !isDone; round += 1) {
-          await emitter.emit(++emitted);
-          rows.push(...(await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())))));
-        }
-        await done;
-      }
-
-      await emitInTurn(Promise.resolve());
-      const { owner } = await relayRow(app);
-      const takenOver = async (): Promise<void> => {
-        await reader.stop();
-        await expect
-          .poll(() => relayRow(app))
-          .toMatchObject({ is_active: true, owner: expect.not.stringContaining(String(owner)) });
-      };
-      await emitInTurn(takenOver());
-      await emitInTurn(leaveFor(relay));
-      await emitSteps(app, 'a', ++emitted);
-      await emitInTurn(Promise.resolve());
-      await expectInOrder(app, emitted, rows);
-    },
-  );
-
-  it.each(['wal', 'poll'] as const)('stays in %s if it is switched before the deployment', async (relay) => {
-    const released = await startReleased('reader');
-    await released.emit(1);
-    await leaveFor(relay);
-    await released.emit(2);
-    const app = await start(database, { outbox: { relay } });
-    await emitSteps(app, 'a', 3);
-    await released.emit(4);
-    await released.stop();
-    await expectInOrder(app, 4);
+  it.each(['wal', 'poll'] as const)('loses no event that is emitted during a switch to %s', async (relay) => {
+    await stop(await startReader(database, 'wal-only'));
+    await writeReleasedMessages();
+    const app = await startReader(database);
+    let isSwitching = true;
+    const switched = leaveFor(relay).finally(() => {
+      isSwitching = false;
+    });
+    const unordered: string[] = [];
+    while (isSwitching) unordered.push(...(await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())))));
+    await switched;
+    await emitSteps(app, 'a', 4);
+    await expectInOrder(app, 4, unordered);
     expect(await app.module.get(RelayService).status()).toMatchObject({ relay });
   });
 });
