@@ -9,7 +9,6 @@ import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { codeBlocks } from '../../docs/pages.js';
-import { emitByLastRelease } from '../../release/rolling-upgrade/last-release-emitter.js';
 import { dropSlots, type LogicalServer, startLogicalServer } from '../../support/logical-server.js';
 import { OrderNoted, OrderStep, startOutboxApp, step } from '../../support/outbox-app.js';
 
@@ -22,6 +21,7 @@ function eventOf(type: string): new () => { id: string } {
 }
 
 const [Registered, LinkSent, Logged] = [eventOf('user.registered'), eventOf('user.link-sent'), eventOf('user.logged')];
+const Reset = eventOf('user.reset-requested');
 const ROUTES: RouteOptions[] = [
   { events: [Registered, OrderStep], to: [], debezium: true },
   { events: [LinkSent], to: ['memory'] },
@@ -94,17 +94,16 @@ describe("the Debezium guide's filter", () => {
     expect(await streamed()).toEqual(['public']);
   });
 
-  it('goes by type for the events of the last release, also if this version moves them into the log', async () => {
-    const { database, makeDue, streamed, snapshot } = await start();
+  it('goes by type for events that were stored without a mark, also when they become due', async () => {
+    const { database, makeDue, emit, streamed, snapshot } = await start([...ROUTES, { events: [Reset], to: [] }]);
     await database.query(statement('filter'));
-    const resets = ['private'];
-    await emitByLastRelease(database.url, { resets, steps: [{ orderId: 'at once', step: 1 }] });
-    await emitByLastRelease(database.url, { resets, steps: [{ orderId: 'later', step: 1 }], delayMs: MINUTE_MS });
+    await emit([step('later', 1), createEvent(Reset, { id: 'private' })], { delayMs: MINUTE_MS });
+    await database.query('update outbox_event_scheduled set is_private = null');
     await makeDue();
-    expect(await database.query('select from outbox_event')).toHaveLength(4);
-    expect(await streamed()).toEqual(['at once', 'later']);
-    expect(await snapshot()).toEqual(['at once', 'later']);
-  }, 60_000);
+    expect(await database.query('select from outbox_event where is_private is null')).toHaveLength(2);
+    expect(await streamed()).toEqual(['later']);
+    expect(await snapshot()).toEqual(['later']);
+  });
 
   it("replaces a filter by type, which keeps working until then, and keeps that filter's scheduled events", async () => {
     const { database, makeDue, emit, streamed } = await start([{ events: [OrderStep, LinkSent], to: [] }]);

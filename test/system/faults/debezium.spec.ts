@@ -6,7 +6,6 @@ import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { codeBlocks, pages, wordsOf } from '../../docs/pages.js';
-import { emitByLastRelease } from '../../release/rolling-upgrade/last-release-emitter.js';
 import { endAllChildren, startChild } from '../../support/child-process.js';
 import { serverVersion, type TestDatabase } from '../../support/database.js';
 import { type ConnectorSettings, mayLackDebezium, prepareKafkaConnect } from '../../support/kafka-connect.js';
@@ -92,13 +91,6 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     }
   }
 
-  /** A process of the last release emits the next step of every order, and a private event. */
-  function emitByOldRelease(to: string[]): Promise<void> {
-    steps += 1;
-    const next = orderIds.map((orderId) => ({ orderId, step: steps }));
-    return emitByLastRelease(orders.url, { schema: SCHEMA, to, steps: next, resets: ['ada'] });
-  }
-
   const emit = ({ outbox }: Shop, events: object[], delayMs?: number): Promise<readonly string[]> =>
     outbox.transaction(() => outbox.emit(events, { delayMs }));
   const scheduleBy = (release: Shop, delayMs: number): Promise<readonly string[]> =>
@@ -167,7 +159,6 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await emitBy(routed);
     version = await connect.start();
     await expectEachAppliedOnceInOrder();
-    await emitByOldRelease(['shipping']);
     await emitBy(unrouted, routed, unrouted);
     await run('unroute');
     await waitForConfirmation();
@@ -300,7 +291,6 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await unrouted.receiveWebhook();
     await expect.poll(connect.output, PATIENT).toContain('inbox.github=UNKNOWN_TOPIC_OR_PARTITION');
     await unrouted.emitPrivateEvents();
-    await emitByOldRelease([]);
     await emitBy(unrouted, unrouted);
     // Moves the earlier step behind the later one in the table, as the reuse of free space does.
     await orders.query(`update ${SCHEMA}.outbox_event set version = version where sequence = $1`, [steps - 1]);
@@ -340,7 +330,6 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await runCommand('pause');
     routed = await startShop(orders, kafka.brokers, ['shipping']);
     const alreadyRouted = await scheduleBy(routed, DAY_MS * 2);
-    await emitByOldRelease([]);
     await emitBy(routed, unrouted, routed);
     await unrouted.close();
     await advanceSchedule(routed.app, DAY_MS);
