@@ -17,11 +17,7 @@ import { CHANGE, DATABASES, RELEASES, releasedFile, releasedScript, sent, upgrad
 import { LAST_RELEASE } from './versions.js';
 
 /** What has been removed since the last release. The changelog has the step for each. */
-const REMOVED: readonly RegExp[] = [
-  /^\S+\/store-contract /,
-  /^\S+ OutboxModuleOptions\b/,
-  /^\S+ OutboxEventPublisher\b.*onModuleInit/,
-];
+const REMOVED: readonly RegExp[] = [];
 
 describe('the public surface', () => {
   const entriesOf = (line: string) => {

@@ -4,7 +4,9 @@ import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.
 import type { TestDatabase } from '../support/database.js';
 import { startOutboxQueue } from '../support/outbox-queue.js';
 import { DATABASES, restoreDatabase } from './released-files.js';
-import { LAST_RELEASE } from './versions.js';
+
+/** The last release that lacks the newest outbox migration. */
+const BEFORE_NEWEST = '0.10.0';
 
 /** The columns, functions, triggers and schema versions, one line each. */
 const CATALOG = `select table_name || '.' || column_name as line from information_schema.columns where table_schema = 'public'
@@ -16,7 +18,7 @@ const CATALOG = `select table_name || '.' || column_name as line from informatio
 const readQueue = (database: TestDatabase): Promise<unknown[]> =>
   database.query('select id, event_id, destination, status, ordering_key from outbox_delivery order by id');
 
-it.each(DATABASES.filter(({ release }) => release === LAST_RELEASE))(
+it.each(DATABASES.filter(({ release }) => release === BEFORE_NEWEST))(
   'reverting the newest migration restores the schema of $dump of $release, and keeps the queue',
   async (released) => {
     const database = await restoreDatabase(released);

@@ -7,13 +7,14 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../../libs/outbox/package.json' with { type: 'json' };
 import { VERSION } from '../../../libs/outbox/src/core/transaction/process-state.js';
 import { ROOT } from '../../docs/pages.js';
+import { LAST_RELEASE } from '../../release/versions.js';
 
 const DIST = join(ROOT, 'libs/outbox/dist');
 const FILES = {
   'this version': join(DIST, 'index.js'),
   'its CommonJS copy': join(DIST, 'index.cjs'),
   'a later version': './later/index.js',
-  'the release 0.10.0': './released.mjs',
+  'the last release': './released.mjs',
 };
 const IMPORT_EACH = `for (const file of process.argv.slice(1)) {
   console.log(await import(file).then((copy) => copy.outsideTransaction(() => 'loaded')).catch((error) => error.name + ': ' + error.message));
@@ -27,7 +28,7 @@ beforeAll(async () => {
   // Inside the repository, to find Nest and TypeORM.
   await mkdir(join(ROOT, '.tmp'), { recursive: true });
   folder = await mkdtemp(join(ROOT, '.tmp/versions-'));
-  const released = await readFile(join(ROOT, 'test/release/0.10.0/library.mjs.gz'));
+  const released = await readFile(join(ROOT, 'test/release', LAST_RELEASE, 'library.mjs.gz'));
   await writeFile(join(folder, 'released.mjs'), gunzipSync(released));
   const later = join(folder, 'later');
   await cp(DIST, later, { recursive: true });
@@ -51,9 +52,10 @@ it('VERSION in process-state.ts is the version of the package', () => {
   expect(VERSION).toBe(manifest.version);
 });
 
+// The later version is the current code under another number. Until the next release, this version has the last one's number.
 it.each<[Copy, Copy]>([
-  ['the release 0.10.0', 'this version'],
-  ['this version', 'the release 0.10.0'],
+  ['the last release', 'a later version'],
+  ['a later version', 'the last release'],
   ['this version', 'a later version'],
 ])('a process that has loaded %s refuses %s', async (first, second) => {
   expect(await importInOrder(first, second)).toEqual([
@@ -63,7 +65,7 @@ it.each<[Copy, Copy]>([
 });
 
 it('a process loads the same version again, also after it has refused another', async () => {
-  expect(await importInOrder('this version', 'the release 0.10.0', 'its CommonJS copy')).toEqual([
+  expect(await importInOrder('this version', 'a later version', 'its CommonJS copy')).toEqual([
     'loaded',
     expect.stringContaining('two versions'),
     'loaded',

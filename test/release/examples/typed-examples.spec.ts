@@ -6,8 +6,7 @@ describe('as an ES module with declarations', { timeout: 180_000 }, () => {
   it('each line of the examples that compiled with the last release still compiles, apart from listed breaks', () => {
     const recorded = loadExamples(LAST_RELEASE);
     expect(Object.keys(recorded.examples).length).toBeGreaterThan(50);
-    const listed = expect.stringContaining("Property 'activeConsumer' is missing");
-    expect(findBrokenLines(recorded)).toEqual(LAST_RELEASE === '0.10.0' ? [listed, listed] : []);
+    expect(findBrokenLines(recorded)).toEqual([]);
   });
 
   it('a type that an application cannot name is reported, even beside a line that never compiled', () => {

@@ -11,7 +11,7 @@ const BOOKINGS = Number(process.env.OUTBOX_TEST_BOOKINGS ?? 50);
 /** One row for each kind of event and emitting version. An event is late if one of a later revision was booked before it. */
 const TALLY = `with booked as (
   select c.id, count(*) over (partition by c.id) as times,
-    c.revision < max(c.revision) over (partition by c.account_id, c.is_numbered or c.emitted_by = 'new' order by b.id) as is_late
+    c.revision < max(c.revision) over (partition by c.account_id order by b.id) as is_late
   from booking b join change c on c.id = b.change_id
 )
 select case when is_numbered then 'numbered' else 'default' end as kind, emitted_by as "emittedBy",
@@ -22,7 +22,7 @@ from change left join booked using (id) group by 1, 2 order by 1, 2`;
 let database: TestDatabase;
 let programs: Record<Version, string>;
 
-it('a rolling upgrade under load books every event once, and keeps the order that its emitter promised', {
+it('a rolling upgrade under load books every event once, and in order', {
   timeout: 600_000,
 }, async ({ annotate }) => {
   await setUp();
@@ -30,9 +30,7 @@ it('a rolling upgrade under load books every event once, and keeps the order tha
   const secondOld = await start('old');
   await expectTraffic('old');
 
-  const startedAt = performance.now();
-  expect(await runMigrations(database.url)).toHaveLength(3);
-  const migrationMs = Math.round(performance.now() - startedAt);
+  await runMigrations(database.url);
   await expectTraffic('old');
 
   const firstNew = await start('new');
@@ -49,13 +47,13 @@ it('a rolling upgrade under load books every event once, and keeps the order tha
   await Promise.all([stop(firstNew), stop(secondNew)]);
 
   const tally = await database.query(TALLY);
-  await annotate(JSON.stringify({ migrationMs, tally }));
-  const once = { lost: 0, repeated: 0 };
+  await annotate(JSON.stringify(tally));
+  const once = { lost: 0, repeated: 0, late: 0 };
   expect(tally).toMatchObject([
-    { kind: 'default', emittedBy: 'new', ...once, late: 0 },
+    { kind: 'default', emittedBy: 'new', ...once },
     { kind: 'default', emittedBy: 'old', ...once },
-    { kind: 'numbered', emittedBy: 'new', ...once, late: 0 },
-    { kind: 'numbered', emittedBy: 'old', ...once, late: 0 },
+    { kind: 'numbered', emittedBy: 'new', ...once },
+    { kind: 'numbered', emittedBy: 'old', ...once },
   ]);
 });
 

@@ -39,10 +39,9 @@ export async function installPrograms(release: string, source: string): Promise<
   return programs;
 }
 
-/** Does what `typeorm migration:run` does, and returns the names of the migrations that ran. */
-export async function runMigrations(url: string): Promise<string[]> {
+/** Does what `typeorm migration:run` does. */
+export async function runMigrations(url: string): Promise<void> {
   const migrations = [...outboxMigrations(), ...inboxMigrations(), ...webhookMigrations()];
   const dataSource = await new DataSource({ type: 'postgres', url, migrations }).initialize();
-  const executed = await dataSource.runMigrations().finally(() => dataSource.destroy());
-  return executed.map(({ name }) => name);
+  await dataSource.runMigrations().finally(() => dataSource.destroy());
 }

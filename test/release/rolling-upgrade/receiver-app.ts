@@ -9,7 +9,6 @@ import {
   InboxEnvelope,
   InboxModule,
   inboxMigrations,
-  nestClientSource,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
@@ -17,13 +16,8 @@ import { DataSource } from 'typeorm';
 // The receiver of sender-app.ts, on the last release or on the current library. Each way has a consumer, and the first
 // attempt at every third step fails.
 
-const { DATABASE, VERSION, PORT = '', SECRET, RABBITMQ = '', CLOUD_QUEUE = '', NEST_QUEUE = '' } = process.env;
+const { DATABASE, PORT = '', SECRET, RABBITMQ = '', CLOUD_QUEUE = '', NEST_QUEUE = '' } = process.env;
 const { HTTP_TYPE = 'order.changed' } = process.env;
-
-/** The source for plain Nest messages in the manual of 0.10.0. The current version needs none. */
-const recipe = nestClientSource({
-  map: (_data, { headers }) => ({ id: headers['amqp-message-id'], ...JSON.parse(headers.event ?? '{}') }),
-});
 
 @Controller()
 class Steps {
@@ -44,7 +38,7 @@ class Steps {
   }
 
   @EventPattern<string>('order.changed')
-  @Inbox('nest', { source: VERSION === 'old' ? recipe : undefined, events: ['order.changed'] })
+  @Inbox('nest', { events: ['order.changed'] })
   asNestMessage(@InboxEnvelope() event: ReceivedEvent): Promise<void> {
     return this.book('nest', event);
   }

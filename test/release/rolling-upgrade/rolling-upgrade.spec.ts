@@ -29,8 +29,8 @@ it(
     await expectTraffic('old only', original);
     const failedBeforeUpgrade = await failUnder(original, acme);
 
-    // The migration runs beside the old version.
-    expect(await runMigrations(database.url)).toHaveLength(3);
+    // Any new migrations run beside the old version.
+    await runMigrations(database.url);
     await expectTraffic('after the migration', original);
 
     // Old and new.

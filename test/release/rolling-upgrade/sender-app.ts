@@ -5,7 +5,6 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   AggregateId,
   createEvent,
-  type EventEncoder,
   OutboxEvent,
   OutboxModule,
   OutboxService,
@@ -15,19 +14,9 @@ import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 
 // A service that runs on the last release and on the current library. It sends the steps FIRST to LAST of one order to
-// receiver-app.ts in three ways. The current version has taken the changelog's steps.
+// receiver-app.ts in three ways.
 
-const {
-  DATABASE,
-  VERSION,
-  FIRST,
-  LAST,
-  ROUTE = '',
-  SECRET,
-  RABBITMQ = '',
-  CLOUD_QUEUE = '',
-  NEST_QUEUE = '',
-} = process.env;
+const { DATABASE, FIRST, LAST, ROUTE = '', SECRET, RABBITMQ = '', CLOUD_QUEUE = '', NEST_QUEUE = '' } = process.env;
 
 @OutboxEvent('order.changed', { aggregate: 'order', ordered: true })
 class OrderChanged {
@@ -35,21 +24,6 @@ class OrderChanged {
   step: number;
 }
 
-/** The recipe for plain Nest messages in the manual of 0.10.0. */
-const encode: EventEncoder = ({ envelope }) => {
-  const { type, payload, version, aggregateType, aggregateId, sequence, createdAt, headers } = envelope;
-  const place = { source: '/nestjs-transactional-outbox', aggregateType, aggregateId, sequence: sequence?.toString() };
-  return {
-    body: JSON.stringify({ pattern: type, data: payload }),
-    contentType: 'application/json',
-    headers: { event: JSON.stringify({ ...place, version, createdAt, headers }) },
-  };
-};
-
-const formats =
-  VERSION === 'new'
-    ? ({ cloud: { format: 'cloudevents' }, nest: { format: 'nest' } } as const)
-    : { cloud: {}, nest: { encode } };
 const toQueue = (queue: string) => ({ url: RABBITMQ, exchange: '', routingKey: () => queue });
 
 @Module({
@@ -58,8 +32,8 @@ const toQueue = (queue: string) => ({ url: RABBITMQ, exchange: '', routingKey: (
     OutboxModule.forRoot({
       destinations: {
         http: { transport: new HttpTransport({ url: ROUTE, secret: SECRET, requireInbox: true }), backoff: () => 20 },
-        cloud: { transport: new RabbitmqTransport({ ...toQueue(CLOUD_QUEUE), ...formats.cloud }) },
-        nest: { transport: new RabbitmqTransport({ ...toQueue(NEST_QUEUE), ...formats.nest }) },
+        cloud: { transport: new RabbitmqTransport({ ...toQueue(CLOUD_QUEUE), format: 'cloudevents' }) },
+        nest: { transport: new RabbitmqTransport({ ...toQueue(NEST_QUEUE), format: 'nest' }) },
       },
       routes: [{ events: [OrderChanged], to: ['http', 'cloud', 'nest'] }],
     }),
