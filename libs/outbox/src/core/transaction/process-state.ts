@@ -5,9 +5,6 @@ export const VERSION = '0.11.0';
 
 const PREFIX = 'nestjs-transactional-outbox/';
 
-/** 0.10.0 does not look for other versions, but uses what it finds under these keys: a WeakSet and an AsyncLocalStorage. */
-const UNVERSIONED_KEYS: readonly string[] = ['enlisted/4', 'ambient/4'];
-
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
  * hooks does too: if this version is installed twice or loaded again by a test runner, all copies share one set of hooks
@@ -28,17 +25,12 @@ export function processWide<T>(name: string, create: () => T): T {
  */
 function excludeOtherVersions(): void {
   const keys = Object.getOwnPropertySymbols(globalThis);
-  if (keys.some(({ description }) => description?.startsWith(PREFIX))) refuseSecondVersion();
+  if (keys.some(({ description }) => description?.startsWith(PREFIX))) {
+    throw new ConfigurationError(
+      'this process loads two versions of nestjs-transactional-outbox, which cannot share transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
+    );
+  }
   Reflect.set(globalThis, Symbol.for(PREFIX + VERSION), true);
-  // Not a getter that throws, because tools such as test runners read every global.
-  const refusing = { add: refuseSecondVersion, getStore: refuseSecondVersion, run: refuseSecondVersion };
-  for (const name of UNVERSIONED_KEYS) Reflect.set(globalThis, Symbol.for(PREFIX + name), refusing);
-}
-
-function refuseSecondVersion(): never {
-  throw new ConfigurationError(
-    'this process loads two versions of nestjs-transactional-outbox, which cannot share transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
-  );
 }
 
 /** The DataSources that a module was given. All others behave as TypeORM made them. */
