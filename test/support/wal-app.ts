@@ -21,18 +21,15 @@ interface Queryable {
   query(text: string, values: unknown[]): Promise<unknown>;
 }
 
-/** Writes steps of one aggregate as `wal-only` messages, in their stored format and under the lock of their writers. */
+/** Writes steps of one aggregate as `wal-only` messages, in their stored format. */
 export async function sendSteps(client: Queryable, aggregate: string, ...numbers: readonly number[]): Promise<void> {
   await client.query(
-    `with sending as materialized (
-       select pg_advisory_xact_lock_shared(hashtextextended('senders of "public"."outbox_event"', 0))
-     )
-     select pg_logical_emit_message(true, '"public"."outbox_event" event', convert_to(row_to_json(m)::text, 'UTF8'))
+    `select pg_logical_emit_message(true, '"public"."outbox_event" event', convert_to(row_to_json(m)::text, 'UTF8'))
      from (
        select 1 as format, pg_current_xact_id()::text as xid, clock_timestamp() as created_at, gen_random_uuid() as id,
          'order' as aggregatetype, $1::text as aggregateid, 'order.step' as type, payload, '{}'::jsonb as headers,
          1 as version, $2::bigint as ordering_key, octet_length(payload::text) as payload_bytes, '{memory}'::text[] as destinations
-       from sending, unnest($3::int[]) with ordinality as n(step, place),
+       from unnest($3::int[]) with ordinality as n(step, place),
          jsonb_build_object('orderId', $1::text, 'step', n.step) as payload
        order by n.place
      ) m`,

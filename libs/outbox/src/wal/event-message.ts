@@ -7,11 +7,6 @@ export function eventPrefixOf(names: OutboxNames): string {
   return `${names.event} event`;
 }
 
-/** The key of an advisory lock. The writer of a `wal-only` message holds it in shared mode, and a switch takes it exclusively. */
-export function sendersOf(names: OutboxNames): string {
-  return `senders of ${names.event}`;
-}
-
 /** An event read from a WAL message. Its JSON stays text, because JavaScript would round large numbers. */
 export type EventMessage =
   | { readonly kind: 'sent'; readonly text: string }

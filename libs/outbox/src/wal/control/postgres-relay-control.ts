@@ -8,7 +8,6 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
-import { sendersOf } from '../event-message.js';
 import {
   addQueued,
   NOTHING_QUEUED,
@@ -41,11 +40,11 @@ const SEIZED_MS = 60_000;
  * | From      | To       | Method          | Blocks emits        | Events that the reader has not read             |
  * | --------- | -------- | --------------- | ------------------- | ----------------------------------------------- |
  * | poll      | wal      | switchToWal     | no                  | there are none                                  |
- * | wal-only  | wal      | leaveWalOnly    | advisory lock       | awaited; on timeout, `reader-behind`            |
+ * | wal-only  | wal      | leaveWalOnly    | no                  | awaited; on timeout, `reader-behind`            |
  * | wal       | poll     | switchToPoll    | table lock          | awaited; on timeout, queued from the event log  |
- * | wal-only  | poll     | switchToPoll    | advisory lock       | awaited, or reported as `lost` with a lost slot |
+ * | wal-only  | poll     | switchToPoll    | no                  | awaited, or reported as `lost` with a lost slot |
  * | wal       | wal      | replaceLostSlot | table lock          | queued from the event log                       |
- * | wal-only  | wal-only | replaceLostSlot | both locks          | reported as `lost`, unless they are in the log  |
+ * | wal-only  | wal-only | replaceLostSlot | table lock          | reported as `lost`, unless they are in the log  |
  */
 export class PostgresRelayControl {
   private readonly client: SqlClient;
@@ -78,7 +77,7 @@ export class PostgresRelayControl {
     if (isWalActive(state)) return { kind: 'unchanged' };
     if (state.slot !== undefined) return this.resumeExistingSlot(change);
     const result = await this.withNewSlot(isWalActive, async (client, slot) => {
-      await client.query(sql.beginReadingSql(this.names), [slot, null]);
+      await client.query(sql.beginReadingSql(this.names), [slot]);
       await this.record(client, 'relay-wal', change, { slot });
       return { ...NOTHING_QUEUED, pausedMs: 0 };
     });
@@ -105,13 +104,12 @@ export class PostgresRelayControl {
     return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
       if (state.relay !== 'wal-only') return { kind: 'unchanged' };
-      const blockedAtMs = await this.blockMessageEmits(client);
       // The reader must assign sequences to all messages before emits assign them again.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
       await client.query(sql.trustPublicationSql(this.names), []);
       await client.query(sql.setRelayModeSql(this.names), [WAL]);
       await this.record(client, 'relay-wal', change, { slot: state.slot ?? null });
-      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
+      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: 0 };
     });
   }
 
@@ -123,7 +121,8 @@ export class PostgresRelayControl {
       this.queuedToPoll = addQueued(this.queuedToPoll, await this.dropSlotAndQueueUnread());
     const result = await this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
-      const blockedAtMs = await this.blockEmits(client, state);
+      // In `wal-only`, emits queue their own events, and the reader must be able to write its messages to the log.
+      const blockedAtMs = state.relay === 'wal-only' ? undefined : await this.blockRowEmits(client);
       const isRead = await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs);
       const lost =
         state.relay === 'wal-only' && state.slotState === 'lost'
@@ -135,7 +134,8 @@ export class PostgresRelayControl {
       await client.query(sql.endReadingSql(this.names), []);
       await client.query(sql.setRelayModeSql(this.names), [POLL]);
       await this.record(client, 'relay-poll', change, { slot: state.slot ?? null }, unread.queued);
-      return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs: monotonicMs() - blockedAtMs };
+      const pausedMs = blockedAtMs === undefined ? 0 : monotonicMs() - blockedAtMs;
+      return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs };
     });
     if (result.kind !== 'changed') return result;
     this.queuedToPoll = NOTHING_QUEUED;
@@ -156,23 +156,18 @@ export class PostgresRelayControl {
     const isNotLost = (state: RelayState): boolean => state.slotState !== 'lost';
     // Create the slot before blocking emits. Events committed in between are queued from the log, and the reader starts
     // after them.
-    return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
+    return this.withNewSlot(isNotLost, async (client, slot) => {
       const blockedAtMs = monotonicMs();
       const state = await readRelay(client, this.names);
-      // An emit that found no slot assigns its own sequences, and must end before the reader assigns them again.
-      if (state.relay === 'wal-only') await this.blockMessageEmits(client);
       await this.blockRowEmits(client);
       const unread = addQueued(ahead, await queueUnread(client, this.names));
-      if (state.relay !== 'wal-only') {
-        await client.query(sql.beginReadingSql(this.names), [slot, null]);
-        await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-        return { ...unread, pausedMs: monotonicMs() - blockedAtMs };
-      }
-      // Messages written since the slot was created are not in the log, so the reader starts at the slot's beginning.
-      const events = await this.recordLostEvents(client, { ...state, readUntil: lost.readUntil }, beginsAt);
-      await client.query(sql.beginReadingSql(this.names), [slot, beginsAt]);
+      const events =
+        state.relay === 'wal-only'
+          ? await this.recordLostEvents(client, { ...state, readUntil: lost.readUntil })
+          : undefined;
+      await client.query(sql.beginReadingSql(this.names), [slot]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
-      return { ...unread, lost: events, pausedMs: monotonicMs() - blockedAtMs };
+      return { ...unread, ...(events && { lost: events }), pausedMs: monotonicMs() - blockedAtMs };
     });
   }
 
@@ -222,7 +217,6 @@ export class PostgresRelayControl {
     work: (
       client: SqlClient,
       slot: string,
-      beginsAt: string,
     ) => Promise<QueuedBySwitch & { readonly lost?: LostEvents; readonly pausedMs: number }>,
   ): Promise<RelayChange> {
     const slot = await this.slots.name();
@@ -237,9 +231,9 @@ export class PostgresRelayControl {
         await this.slots.requirePossible(state.relay);
         await this.slots.requirePublication(slot);
         await this.slots.drop(slot);
-        const beginsAt = await this.slots.create(client, slot, LOCK_TIMEOUT_MS);
+        await this.slots.create(client, slot, LOCK_TIMEOUT_MS);
         isCreated = true;
-        return { kind: 'changed', ...(await work(client, slot, beginsAt)) };
+        return { kind: 'changed', ...(await work(client, slot)) };
       });
       isKept = result.kind === 'changed';
       return result;
@@ -295,22 +289,12 @@ export class PostgresRelayControl {
     return monotonicMs();
   }
 
-  /** Like `blockRowEmits`, for the writers of `wal-only` messages. The reader can still write to the event log. */
-  private async blockMessageEmits(client: SqlClient): Promise<number> {
-    await client.query(sql.BLOCK_MESSAGE_EMITS_SQL, [sendersOf(this.names)]);
-    return monotonicMs();
-  }
-
-  private blockEmits(client: SqlClient, { relay }: RelayState): Promise<number> {
-    return relay === 'wal-only' ? this.blockMessageEmits(client) : this.blockRowEmits(client);
-  }
-
-  /** Records the lost WAL range in the audit log. It ends at `to`, or at the current end of the WAL. */
-  private async recordLostEvents(client: SqlClient, state: RelayState, to?: string): Promise<LostEvents> {
+  /** Records the lost WAL range in the audit log. It ends at the current end of the WAL. */
+  private async recordLostEvents(client: SqlClient, state: RelayState): Promise<LostEvents> {
     const { rows } = await client.query(READ_WAL_END_SQL, []);
     const lost = {
       fromPosition: state.position,
-      toPosition: parseLsn(to ?? String(rows[0]?.lsn)),
+      toPosition: parseLsn(String(rows[0]?.lsn)),
       since: state.readUntil,
       until: rows[0]?.at as Date, // a timestamp of the statement
     };

@@ -7,11 +7,11 @@ export function setRelayModeSql(names: OutboxNames): string {
   return `select setval(${literal(names.relayMode)}, $1)`;
 }
 
-/** Records the slot $1, to be read from position $2, or from now if that is null. Earlier events must already be queued. */
+/** Records the slot $1, to be read from now. Earlier events must already be queued. */
 export function beginReadingSql(names: OutboxNames): string {
   return `update ${names.relay} set slot = $1::text, system_id = (select system_identifier from pg_control_system())::text,
   publication = ${publicationOf(names, '$1::text')},
-  epoch = epoch + 1, owner = null, lease_until = null, position = coalesce($2::pg_lsn, pg_current_wal_insert_lsn()), part_lsn = null, part_taken = 0,
+  epoch = epoch + 1, owner = null, lease_until = null, position = pg_current_wal_insert_lsn(), part_lsn = null, part_taken = 0,
   horizon = pg_current_snapshot(), horizon_at = clock_timestamp(), next_horizon = null, next_horizon_at = null, next_lsn = null,
   switched_at = clock_timestamp(), last_error = null`;
 }
@@ -27,9 +27,6 @@ export function endReadingSql(names: OutboxNames): string {
   horizon = pg_current_snapshot(), horizon_at = clock_timestamp(), next_horizon = null, next_horizon_at = null, next_lsn = null,
   part_lsn = null, part_taken = 0, switched_at = clock_timestamp(), last_error = null`;
 }
-
-/** Waits for `wal-only` emits, and blocks new ones until the caller's transaction ends. $1 is `sendersOf`. */
-export const BLOCK_MESSAGE_EMITS_SQL = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 
 export const RECORD_RELAY_CHANGE = namedParameters({
   by: 'text',

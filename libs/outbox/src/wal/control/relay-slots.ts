@@ -65,20 +65,19 @@ export class RelaySlots {
   }
 
   /**
-   * Creates the slot in the transaction of `client`, and then sets that transaction's `lock_timeout`.
+   * Creates the slot in the transaction of `client`, and then sets that transaction's `lock_timeout`. Every transaction
+   * that commits later is streamed in full.
    *
-   * @returns the slot's start position. Every transaction that commits later is streamed in full.
    * @throws RelayNotChangedError if an open write transaction does not end in time.
    */
-  async create(client: SqlClient, slot: string, lockTimeoutMs: number): Promise<string> {
+  async create(client: SqlClient, slot: string, lockTimeoutMs: number): Promise<void> {
     const { rows: settings } = await client.query(sql.READ_REPLICATION_SETTINGS_SQL, []);
     const copiesSlots = settings[0]?.copies_slots === true;
     // Turn `lock_timeout` off, because it would also limit the wait for open transactions.
     await client.query(sql.BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, '0']);
     try {
-      const { rows } = await client.query(createSlotSql({ copiesSlots }), [slot]);
+      await client.query(createSlotSql({ copiesSlots }), [slot]);
       await client.query(sql.BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, `${lockTimeoutMs}ms`]);
-      return String(rows[0]?.lsn);
     } catch (error) {
       if (!isCanceled(error)) throw error;
       throw new RelayNotChangedError(
