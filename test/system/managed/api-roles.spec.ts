@@ -20,7 +20,6 @@ import { blockOf } from '../../docs/load-example.js';
 import { EACH_SCHEMA, releasedFile, releasedScript } from '../../release/released-files.js';
 import { NO_RETRY } from '../../support/database.js';
 import { noted, OrderNoted } from '../../support/outbox-app.js';
-import { LATER_ID, partitionByLastRelease } from '../../support/partitioned-log.js';
 import { events, KEY } from '../../webhooks/webhook-app.js';
 import { createHostedDatabase, grantToApiRoles, type HostedDatabase } from './stand-ins.js';
 
@@ -113,23 +112,10 @@ describe("on a server that grants new tables to a data API's roles", { timeout: 
     expect(await usable()).toEqual([]);
   });
 
-  it("an empty partition of the last release does not fail a restart, and the owner's maintenance closes it", async () => {
-    const partitions = (await start(allModules('auto'))).get(PartitionService);
-    await partitions.partition();
-    await owner.query(partitionByLastRelease('outbox_event_later'));
-    expect(await usableBy('anon')).toEqual(['outbox_event_later']);
-    await start();
-    expect(await findingOf('api roles', database.url)).toMatchObject({ status: 'problem' });
-
-    await partitions.maintain();
-    expect(await usable()).toEqual([]);
-    expect(await findingOf('samples', database.url)).toBeUndefined();
-  });
-
-  it('an open partition that has events fails the start', async () => {
+  it('an open partition fails the start', async () => {
     await (await start(allModules('auto'))).get(PartitionService).partition();
-    await owner.query(`${partitionByLastRelease('outbox_event_later')};
-      insert into outbox_event (id, aggregatetype, aggregateid, type, destinations) values ('${LATER_ID}', 'a', '1', 't', '{}')`);
+    await owner.query(`create table outbox_event_later partition of outbox_event
+      for values from ('04000000-0000-0000-0000-000000000000') to ('04000526-5c00-0000-0000-000000000000')`);
     expect(quotedIn(await refusalOf(start()))).toEqual([
       'revoke all on public.outbox_event_later from anon, authenticated',
     ]);
@@ -155,7 +141,7 @@ describe("on a server that grants new tables to a data API's roles", { timeout: 
     },
   );
 
-  it("migrate: 'auto' revokes anon on the tables of the last release", async () => {
+  it("migrate: 'auto' revokes anon on tables that an earlier release has created", async () => {
     await installRelease();
     await owner.query('revoke all on all tables in schema public from authenticated');
     await owner.query('revoke all on all sequences in schema public from authenticated');

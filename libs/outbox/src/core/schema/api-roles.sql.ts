@@ -58,7 +58,7 @@ const USABLE_RELATIONS = `array(select relation from unnest($1::text[]) as relat
 /**
  * For each grantor, the statement that closes the relations $1 (quoted, qualified) to the roles $2. A grantee may be `public`
  * or an inherited role. Zero rows: they are closed. Reading a sequence does not count, nor does a table whose row-level
- * security has no policy for the role. With $3, empty partitions alone do not count either.
+ * security has no policy for the role.
  */
 export const READ_REVOCATIONS_SQL = `select a.grantor::regrole::text as grantor, string_agg(distinct r.rolname, ' and ') as roles,
   format('revoke all on %s from %s', string_agg(distinct format('%s.%I', c.relnamespace::regnamespace, c.relname), ', '),
@@ -71,5 +71,4 @@ where (a.grantee = 0 or pg_has_role(r.oid, a.grantee, 'usage'))
     select from pg_policy p cross join lateral unnest(p.polroles) as target
     where p.polrelid = c.oid and p.polpermissive and (target = 0 or pg_has_role(r.oid, target, 'usage'))
   ))
-group by a.grantor having not $3 or bool_or(not c.relispartition or pg_relation_size(c.oid) > 0)
-order by bool_or(a.grantor = c.relowner), 1`;
+group by a.grantor order by bool_or(a.grantor = c.relowner), 1`;

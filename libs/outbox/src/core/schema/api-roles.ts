@@ -11,13 +11,11 @@ export interface ApiAccess {
 export async function findApiAccess(
   dataSource: DataSource,
   relations: readonly string[],
-  ignoresEmptyPartitions = false,
 ): Promise<ApiAccess | undefined> {
   if (dataSource.options.type !== 'postgres') return undefined;
   const rows: Record<'grantor' | 'roles' | 'statement', string>[] = await dataSource.query(READ_REVOCATIONS_SQL, [
     relations,
     API_ROLES,
-    ignoresEmptyPartitions,
   ]);
   if (rows.length === 0) return undefined;
   const roles = API_ROLES.filter((role) => rows.some((row) => row.roles.includes(role)));
@@ -28,13 +26,9 @@ export async function findApiAccess(
   };
 }
 
-/**
- * An empty partition does not count. An older process creates it days ahead, and the next maintenance closes it.
- *
- * @throws ConfigurationError if a role of a data API can use the relations.
- */
+/** @throws ConfigurationError if a role of a data API can use the relations. */
 export async function refuseApiAccess(dataSource: DataSource, relations: readonly string[]): Promise<void> {
-  const access = await findApiAccess(dataSource, relations, true);
+  const access = await findApiAccess(dataSource, relations);
   if (access === undefined) return;
   throw new ConfigurationError(
     `${access.found}. ${access.advice} The command "outbox doctor" prints the statements for all modules.`,
