@@ -53,12 +53,3 @@ export async function partitionsOf({ database }: OutboxApp): Promise<string[]> {
   );
   return rows.map(({ name }) => name);
 }
-
-/** An event id of the year 2109. */
-export const LATER_ID = '04000000-0000-7000-8000-000000000000';
-
-/** The statements with which version 0.10.0 creates a partition, here for `LATER_ID`. */
-export function partitionByLastRelease(name: string): string {
-  return `create table ${name} (like outbox_event including all); alter table outbox_event attach partition ${name}
-    for values from ('04000000-0000-0000-0000-000000000000') to ('04000526-5c00-0000-0000-000000000000')`;
-}

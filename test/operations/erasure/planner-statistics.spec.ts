@@ -9,7 +9,7 @@ import { EACH_SCHEMA, releasedFile, releasedScript } from '../../release/release
 import { createTestDatabase, serverVersion, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
-import { LATER_ID, logEvents, makeDay, partitionByLastRelease } from '../../support/partitioned-log.js';
+import { logEvents, makeDay } from '../../support/partitioned-log.js';
 
 const PHONE = '+1 555 0100';
 
@@ -100,24 +100,6 @@ it('a new installation samples nothing private, also in the partitioned log and 
   expect(await findingOf('samples', url)).toBeUndefined();
 });
 
-it('maintenance leaves the sampling of a partition on if it cannot remove the sample', async () => {
-  await owner.runMigrations();
-  const app = await start();
-  try {
-    const partitions = app.module.get(PartitionService);
-    await partitions.partition();
-    await owner.query(`${partitionByLastRelease('outbox_event_later')};
-      insert into outbox_event (id, aggregatetype, aggregateid, type, destinations)
-      select ('${LATER_ID.slice(0, -1)}' || n)::uuid, 'a', n, 't', '{}' from generate_series(1, 2) n`);
-    await analyze();
-    expect(await partitions.maintain()).toMatchObject({ postponed: [] });
-  } finally {
-    await app.close();
-  }
-  await owner.query("update outbox_event set payload = '{}', headers = '{}'; analyze");
-  expect(await sampled()).toEqual([]);
-});
-
 it.each(EACH_SCHEMA)('an upgrade from $dump of $release stops the sampling', async ({ release, dump }) => {
   await owner.query(`${releasedFile(release, dump)}; reset all`);
   await owner.runMigrations();
@@ -125,65 +107,60 @@ it.each(EACH_SCHEMA)('an upgrade from $dump of $release stops the sampling', asy
   expect(await sampled()).toEqual(OF_APPLICATION);
 });
 
-describe.each(['database.sql', 'partitioned.sql'])(
-  "an upgrade of the last release's %s, which has samples,",
-  (dump) => {
-    beforeEach(async () => {
-      await owner.query(`${releasedFile('0.10.0', dump)}; reset all`);
-      if (dump === 'partitioned.sql') await owner.query(releasedScript('690a90cd', 'webhooks'));
-      await fill();
-      expect(await sampled()).toEqual(expect.arrayContaining(['outbox_event.payload', 'processed_events_failed.body']));
-    });
+describe.each(['database.sql', 'partitioned.sql'])('an upgrade of the %s of 0.10.0, which has samples,', (dump) => {
+  beforeEach(async () => {
+    await owner.query(`${releasedFile('0.10.0', dump)}; reset all`);
+    if (dump === 'partitioned.sql') await owner.query(releasedScript('690a90cd', 'webhooks'));
+    await fill();
+    expect(await sampled()).toEqual(expect.arrayContaining(['outbox_event.payload', 'processed_events_failed.body']));
+  });
 
-    it('removes all of them as a superuser', async () => {
-      const admin = await connect(database.url);
-      onTestFinished(() => admin.destroy());
-      await admin.runMigrations();
-      await database.query('drop table if exists migrations');
-      expect(await sampled()).toEqual(OF_APPLICATION);
-      await analyze();
-      expect(await sampled()).toEqual(OF_APPLICATION);
-    });
+  it('removes all of them as a superuser', async () => {
+    const admin = await connect(database.url);
+    onTestFinished(() => admin.destroy());
+    await admin.runMigrations();
+    await database.query('drop table if exists migrations');
+    expect(await sampled()).toEqual(OF_APPLICATION);
+    await analyze();
+    expect(await sampled()).toEqual(OF_APPLICATION);
+  });
 
-    it('removes those of the payloads as an owner without rebuilding anything, and doctor prints the steps for the rest', async () => {
-      await owner.query('alter view outbox_event_status set (security_barrier)');
-      const relations = () =>
-        database.query(`select relname, relfilenode, reloptions, pg_get_viewdef(oid) from pg_class
+  it('removes those of the payloads as an owner without rebuilding anything, and doctor prints the steps for the rest', async () => {
+    await owner.query('alter view outbox_event_status set (security_barrier)');
+    const relations = () =>
+      database.query(`select relname, relfilenode, reloptions, pg_get_viewdef(oid) from pg_class
         where relnamespace = 'public'::regnamespace and relname ~ '^(outbox|processed)' order by relname`);
-      const before = await relations();
-      await owner.runMigrations();
-      expect(await relations()).toEqual(before);
-      const left = (await sampled()).filter((name) => !OF_APPLICATION.includes(name));
-      expect(
-        left.filter(
-          (name) => !/^outbox_(event.*[.]headers|delivery.last_error|delivery_operation.details)$/.test(name),
-        ),
-      ).toEqual([]);
+    const before = await relations();
+    await owner.runMigrations();
+    expect(await relations()).toEqual(before);
+    const left = (await sampled()).filter((name) => !OF_APPLICATION.includes(name));
+    expect(
+      left.filter((name) => !/^outbox_(event.*[.]headers|delivery.last_error|delivery_operation.details)$/.test(name)),
+    ).toEqual([]);
 
-      if ((await serverVersion(database)) < 18) {
-        // A sample that cannot be removed is still replaced.
-        await owner.query("update outbox_delivery set last_error = 'other'; analyze outbox_delivery");
-        expect(await sampled()).not.toContain('outbox_delivery.last_error');
-        const [steps = ''] = quotedIn((await findingOf('samples', url))?.advice);
-        // Autovacuum can hold a lock.
-        await eventually(() => owner.query(steps));
-      }
-      expect(await sampled()).toEqual(OF_APPLICATION);
-      await analyze();
-      expect(await sampled()).toEqual(OF_APPLICATION);
-      expect((await outboxHere(['doctor', '--url', url])).out).not.toContain('samples');
-      const isView = ({ relname }: Record<string, unknown>): boolean => relname === 'outbox_event_status';
-      expect((await relations()).find(isView)).toEqual(before.find(isView));
-    });
+    if ((await serverVersion(database)) < 18) {
+      // A sample that cannot be removed is still replaced.
+      await owner.query("update outbox_delivery set last_error = 'other'; analyze outbox_delivery");
+      expect(await sampled()).not.toContain('outbox_delivery.last_error');
+      const [steps = ''] = quotedIn((await findingOf('samples', url))?.advice);
+      // Autovacuum can hold a lock.
+      await eventually(() => owner.query(steps));
+    }
+    expect(await sampled()).toEqual(OF_APPLICATION);
+    await analyze();
+    expect(await sampled()).toEqual(OF_APPLICATION);
+    expect((await outboxHere(['doctor', '--url', url])).out).not.toContain('samples');
+    const isView = ({ relname }: Record<string, unknown>): boolean => relname === 'outbox_event_status';
+    expect((await relations()).find(isView)).toEqual(before.find(isView));
+  });
 
-    it("keeps an application's view of the payloads, and a column's compression", async () => {
-      await owner.query(`create view report as select payload from outbox_event;
+  it("keeps an application's view of the payloads, and a column's compression", async () => {
+    await owner.query(`create view report as select payload from outbox_event;
       alter table outbox_event_scheduled alter payload set compression pglz`);
-      await owner.runMigrations();
-      expect(await owner.query('select from report')).not.toEqual([]);
-      expect(
-        await owner.query("select from pg_attribute where attcompression = 'p' and attname = 'payload'"),
-      ).toHaveLength(1);
-    });
-  },
-);
+    await owner.runMigrations();
+    expect(await owner.query('select from report')).not.toEqual([]);
+    expect(
+      await owner.query("select from pg_attribute where attcompression = 'p' and attname = 'payload'"),
+    ).toHaveLength(1);
+  });
+});

@@ -148,7 +148,6 @@ export class PartitionService {
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
-    if (report.shouldContinue(signal)) await report.take('the log', () => this.store.keepPrivate(timeoutMs));
     if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
     const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
     for (const partition of layout.partitions) {

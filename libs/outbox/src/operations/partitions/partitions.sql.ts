@@ -52,12 +52,6 @@ export const TAKE_OVER_OWNER_SQL = `select format('alter table %s owner to %I', 
 from pg_class l join pg_roles o on o.oid = l.relowner
 where l.oid = to_regclass($1) and l.relowner <> (select relowner from pg_class where oid = to_regclass($2::text))`;
 
-/** The role's own partitions of the log $1 that are sampled, or granted to one of the roles $2. Locks nothing. */
-export const FIND_OPEN_PARTITIONS_SQL = `select c.relname as name from pg_inherits i join pg_class c on c.oid = i.inhrelid
-where i.inhparent = to_regclass($1) and pg_has_role(c.relowner, 'usage')
-  and (exists (select from aclexplode(c.relacl) a where a.grantee <> c.relowner and pg_get_userbyid(a.grantee) = any ($2::text[]))
-    or exists (select from pg_attribute where attrelid = c.oid and attname = 'payload' and attstattarget is distinct from 0))`;
-
 /**
  * The `PartitionContents` of the partition with ids from $1 up to $2, for a retention period of $3 ms. Locks nothing.
  * Uses the queue's `…_event` index and the partition's BRIN index, and reads the whole archive.

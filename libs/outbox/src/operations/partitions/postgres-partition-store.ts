@@ -2,7 +2,7 @@ import type { LockAttempt, MaintenanceLock } from '../../core/database/maintenan
 import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { API_ROLES, revokeSql } from '../../core/schema/api-roles.sql.js';
+import { revokeSql } from '../../core/schema/api-roles.sql.js';
 import { stopSamplingSql } from '../../core/schema/sampling.sql.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
@@ -103,14 +103,6 @@ export class PostgresPartitionStore {
       await client.query(attachPartitionSql(this.names, partition, fromId, toId), []);
       return { outcome: 'made', name, moved };
     });
-  }
-
-  /** Makes the partitions private that an older process has created. */
-  async keepPrivate(lockTimeoutMs: number): Promise<LockAttempt<void>> {
-    const { rows } = await this.client.query(sql.FIND_OPEN_PARTITIONS_SQL, [this.names.event, API_ROLES]);
-    const open = rows.map(({ name }) => this.names.table(String(name)));
-    if (open.length === 0) return { isOurs: true, result: undefined };
-    return this.lock.take(lockTimeoutMs, (client) => inOrder(client, keepPrivateSql(open)));
   }
 
   /** Drops a partition if a check under its lock finds nothing that must be kept. */
