@@ -25,7 +25,7 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     groups: [
       { text: '**A default listener.**', names: /: listener$/ },
       { text: '**A batch listener.**', names: /: batches$/ },
-      { text: '**The default beside the unordered default of the last release.**', names: /: against no order$/ },
+      { text: '**The default beside a listener without order.**', names: /: against no order$/ },
       {
         text: '**An upper limit.** The hand-written outbox has no order, lease, retry or validation.',
         names: /: hand-written$/,

@@ -2,7 +2,6 @@ import type { Comparison } from '../measure/comparison.js';
 import { packageLabel } from '../sides/package-label.js';
 import { comparePairs, costTable, type Pair } from '../whole-job/compare-sides.js';
 import { type Aggregates, BATCH_SIZE, MEAN_CALL_MS, SPREADS } from '../whole-job/job.js';
-import { lastRelease } from '../whole-job/last-release.js';
 import { measureSides, type Results, type Workload } from '../whole-job/measure-sides.js';
 import { MAX_LAG, PACED_PER_SECOND, WRITERS } from '../whole-job/rounds.js';
 import type { SideName } from '../whole-job/sides.js';
@@ -10,7 +9,7 @@ import type { Bench, Target } from './target.js';
 
 const LISTENER: Pair = { name: 'listener', sides: ['listener', 'graphile-worker with an inbox'] };
 const BATCHES: Pair = { name: 'batches', sides: ['batch listener', 'pg-boss'] };
-const RELEASED: Pair = { name: 'against no order', sides: ['listener', 'listener, last release'] };
+const PRICE_OF_ORDER: Pair = { name: 'against no order', sides: ['listener', 'listener, unordered'] };
 /** Shows how much faster than the job queue any outbox on TypeORM can be. */
 const CEILING: Pair = { name: 'hand-written', sides: ['hand-written, unordered', 'graphile-worker with an inbox'] };
 const BOTH = [LISTENER, BATCHES];
@@ -36,11 +35,11 @@ export const wholeJob: Target = {
       const results = await measureSides(
         bench,
         sustained(aggregates),
-        sidesOf([...BOTH, RELEASED, ...ceilingOf(aggregates)]),
+        sidesOf([...BOTH, PRICE_OF_ORDER, ...ceilingOf(aggregates)]),
       );
       comparisons.push(...comparePairs(name, [LISTENER], results, 'perSecond', { atLeast: 2.5 }));
       comparisons.push(...comparePairs(name, [BATCHES], results, 'perSecond', { atLeast: 2 }));
-      comparisons.push(...comparePairs(name, [RELEASED], results, 'perSecond', { atLeast: 0.95 }));
+      comparisons.push(...comparePairs(name, [PRICE_OF_ORDER], results, 'perSecond', { atLeast: 0.95 }));
       comparisons.push(...comparePairs(name, ceilingOf(aggregates), results, 'perSecond'));
       costs[name] = results;
     }
@@ -100,7 +99,7 @@ function notesOf(bench: Bench): string[] {
     `Sustained: ${WRITERS} writers place ${sustained('one each').orders} orders, at most ${MAX_LAG} ahead of the effects. Backlog: ${backlog('one each').orders} stored events. The effect is one insert for each event.`,
     `Latency: ${paced.orders} orders of "three each" at ${PACED_PER_SECOND} per second, from the start of the business transaction to the end of the handler's insert. With varying calls, the handler first waits for an exponentially distributed time with a mean of ${MEAN_CALL_MS} ms.`,
     'Each side is one process with its own database and a TypeORM pool of 10; the job queues have pools of their own as well. The event has no validation rules.',
-    `The listener has default settings, and "last release" is version ${lastRelease()}, whose default keeps no order. The batch listener has \`batch: { size: ${BATCH_SIZE.ordered} }\` and \`batchesInFlight: 2\`.`,
+    `The listener has default settings, and "unordered" has \`ordered: false\`. The batch listener has \`batch: { size: ${BATCH_SIZE.ordered} }\` and \`batchesInFlight: 2\`.`,
     `The job queues have the fastest settings that were found for each row. ${packageLabel('graphile-worker')} has a \`queueName\` for each aggregate, 10 workers, a local queue and batched completions, and polls every 2 ms. Its empty queues are deleted and its tables vacuumed before each round. ${packageLabel('pg-boss')} has the policy \`key_strict_fifo\` and transactional workers with batches of ${BATCH_SIZE.ordered}, which fetch again after each batch. Both get new planner statistics with each backlog, without which they can be several times slower.`,
   ];
 }

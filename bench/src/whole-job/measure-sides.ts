@@ -5,7 +5,7 @@ import { withPinnedXmin } from '../sides/pinned-xmin.js';
 import type { Bench } from '../targets/target.js';
 import type { Job } from './job.js';
 import type { Round, RoundResult } from './rounds.js';
-import { OF_LAST_RELEASE, type SideName, UNORDERED } from './sides.js';
+import { type SideName, UNORDERED } from './sides.js';
 
 export interface Workload extends Round, Job {
   readonly warmUpOrders: number;
@@ -54,8 +54,7 @@ export async function measureSides(
 }
 
 function jobOf(side: SideName, { effect, order, aggregates, load }: Job): Job {
-  const isUnordered = side.endsWith(UNORDERED) || side.endsWith(OF_LAST_RELEASE);
-  return { effect, order: isUnordered ? 'none' : order, aggregates, load };
+  return { effect, order: side.endsWith(UNORDERED) ? 'none' : order, aggregates, load };
 }
 
 async function withDelay<T>(url: string, delayMs: number | undefined, work: (url: string) => Promise<T>): Promise<T> {

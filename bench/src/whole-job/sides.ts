@@ -17,7 +17,7 @@ export type ShopName =
   | 'pg-boss, one statement'
   | 'hand-written';
 
-/** After the name of a side that uses the library, this selects the last release, with `ordered: false`. */
+/** After the name of a side that uses the library, this selects the last release. */
 export const OF_LAST_RELEASE = ', last release';
 
 /** This suffix selects `ordered: false`. */
