@@ -272,7 +272,7 @@ export interface OutboxRootOptions {
   /**
    * How events enter the delivery queue; default `poll`. With `wal`, this process can become the WAL reader, and an
    * outbox that was never switched adopts the mode at startup. It requires `pg-logical-replication` and
-   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`.
+   * `wal_level = logical` before PostgreSQL 19. Setting `poll` does not switch an outbox back; use `outbox relay switch`.
    */
   readonly relay?: Relay;
   /** Settings of the WAL reader, if `relay` is `wal`. */
