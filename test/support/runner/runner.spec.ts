@@ -30,8 +30,8 @@ describe('the prerequisites of test files', () => {
     expect(of('brokers/rabbitmq/inbox-over-rabbitmq.spec.ts').systemPackages).toBe(true);
   });
 
-  it('the transport and fault tests together need every server', () => {
-    const files = ['test/brokers', 'test/system/faults'].flatMap((folder) =>
+  it('the transport, fault, schema and WAL tests together need every server', () => {
+    const files = ['test/brokers', 'test/system/faults', 'test/core/schema', 'test/wal'].flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.spec.ts'))
         .map((name) => join(ROOT, folder, name)),
