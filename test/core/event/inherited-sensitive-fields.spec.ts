@@ -63,6 +63,13 @@ describe("@Sensitive() in Nest's mapped types", () => {
     expect(received).toMatchObject({ email: EMAIL });
   });
 
+  it('survives a mixin that copies the members of a prototype', async () => {
+    class Mixed {}
+    const { constructor: _, ...members } = Object.getOwnPropertyDescriptors(User.prototype);
+    Object.defineProperties(Mixed.prototype, members);
+    expect((await shownOf(eventOf(Mixed, { email: EMAIL }))).payload).toEqual({ id: 'u1', email: MASK });
+  });
+
   it('keeps its members, and masks no field that the type has left out', async () => {
     const fields = { email: 'none', address: { street: 'Baker Street', city: 'London' } };
     const { payload } = await shownOf(eventOf(OmitType(User, ['email']), fields));
