@@ -113,7 +113,6 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ, where a sender can choose any pa
 
   it.each<[string, string, Type, MicroserviceOptions[]]>([
     ['an inbox handler', 'order.placed', inboxController('shipping', on('order.placed')), []],
-    ['an earlier wildcard', '*.placed', inboxController('shipping', on('*.placed')), []],
     ['an ordinary handler', 'order.placed', controller('Metrics', on('order.placed')), []],
     [
       'a handler of two servers',
@@ -160,10 +159,41 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ, where a sender can choose any pa
     await expect.poll(committed).toEqual(['audit']);
   });
 
-  it.each(['order.placed', '*.placed'])('a wildcard is refused if %s takes a type that it names', async (pattern) => {
-    const controllers = [inboxController('shipping', on(pattern)), inboxController('audit', on('order.*'))];
+  it('a wildcard is refused if an exact pattern takes a type that it names', async () => {
+    const controllers = [inboxController('shipping', on('order.placed')), inboxController('audit', on('order.*'))];
     const starting = startConsumer((await openRabbitmq()).consumer({ wildcards: true }), controllers);
-    await expect(starting).rejects.toThrow(misses('audit', pattern));
+    await expect(starting).rejects.toThrow(misses('audit', 'order.placed'));
+  });
+
+  it.each([
+    ['*.placed', undefined],
+    ['*.placed', {}],
+    ['#', {}],
+  ])('a wildcard behind %s is refused, with a step that gives it no other events', async (pattern, options) => {
+    const controllers = [inboxController('shipping', on(pattern)), inboxController('audit', on('order.*'), options)];
+    const starting = startConsumer((await openRabbitmq()).consumer({ wildcards: true }), controllers);
+    await expect(starting).rejects.toThrow(`would miss the messages that also match "${pattern}"`);
+    await expect(starting).rejects.toThrow('replace its wildcard with the exact types');
+  });
+
+  it('a handler of all events starts if it also lists an earlier wildcard', async () => {
+    const queue = await openRabbitmq();
+    const { committed } = await startConsumer(queue.consumer({ wildcards: true }), [
+      inboxController('shipping', on('order.*'), {}),
+      inboxController('audit', on('#', 'order.*'), {}),
+    ]);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit', 'shipping']);
+  });
+
+  it('a wildcard and the exact types that have replaced another one both get an event', async () => {
+    const queue = await openRabbitmq();
+    const { committed } = await startConsumer(queue.consumer({ wildcards: true }), [
+      inboxController('shipping', on('*.placed', 'order.placed'), {}),
+      inboxController('audit', on('order.placed', 'order.paid'), {}),
+    ]);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit', 'shipping']);
   });
 
   it('a server with automatic acknowledgements does not listen, even if it is connected after startup', async () => {

@@ -252,11 +252,12 @@ function optionsOf(client: object): ClientOptions {
 /** @throws ConfigurationError if the client's `emit` can complete for an event that no broker keeps. */
 function requireAcknowledgingClient(client: object): void {
   if ('subscribeToResponseOf' in client) return;
-  const risk =
-    'setupChannel' in client ? findQueueRisk(client) : 'cannot tell whether anything has received an emitted event';
+  const isRabbitmq = 'setupChannel' in client;
+  const risk = isRabbitmq ? findQueueRisk(client) : 'cannot tell whether anything has received an emitted event';
   if (risk === undefined) return;
+  const advice = isRabbitmq ? ` With 'emit', also give the client "persistent": true.` : '';
   throw new ConfigurationError(
-    `ClientProxyTransport: this client ${risk}. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`,
+    `ClientProxyTransport: this client ${risk}. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.${advice}`,
   );
 }
 

@@ -216,6 +216,12 @@ function typeOf(raw: RawMessage): string | undefined {
 function describeMissed({ where }: HandlerMethod, patterns: readonly string[]): string[] {
   if (patterns.length === 0) return [];
   const missed = quoteTypes(patterns);
+  // Adding another wildcard can give the handler events that it has not asked for.
+  if (patterns.some((pattern) => /[*#>]/.test(pattern))) {
+    return [
+      `${where} would miss the messages that also match ${missed}, because only one pattern gets each message. If it should get every message of ${missed}, add that to the list in its @EventPattern. Otherwise, replace its wildcard with the exact types that it takes, and add those to the other handler's list too.`,
+    ];
+  }
   return [
     `${where} would miss ${missed}, because its patterns do not select those messages. Add ${missed} to the list in its @EventPattern, unless it should not get them: then list in "events" only what it takes.`,
   ];
