@@ -1,4 +1,5 @@
-import { isIP, type LookupFunction, Socket } from 'node:net';
+import { isIP, type LookupFunction, type Socket } from 'node:net';
+import { addAbortSignal } from 'node:stream';
 import type * as undici from 'undici';
 import { monotonicMs } from '../../core/support/timing.js';
 import type { ConnectionPhase, Ending } from './exchange.js';
@@ -24,7 +25,7 @@ interface Progress {
  * tls:     the handshake with the receiver is running.
  */
 export class Connector {
-  readonly #openSocket: undici.buildConnector.connector;
+  readonly #connectSocket: undici.buildConnector.connector;
   readonly #options: ResolvedHttpOptions;
   readonly #closing: AbortSignal;
   /** Oldest first. */
@@ -35,15 +36,13 @@ export class Connector {
     const { timeoutMs, lookup, secureContext, proxy } = options;
     this.#options = options;
     this.#closing = closing;
-    // `signal` reaches every socket, so that close() also ends those that are still connecting.
     const socketOptions = {
       timeout: timeoutMs,
-      signal: closing,
       ...(lookup && { lookup: neverSynchronous(lookup) }),
       ...(secureContext && { secureContext }),
       ...(proxy && { maxCachedSessions: 0 }),
     };
-    this.#openSocket = buildConnector(socketOptions);
+    this.#connectSocket = buildConnector(socketOptions);
   }
 
   connect(target: Target, callback: Callback): void {
@@ -76,9 +75,7 @@ export class Connector {
   #open(target: Target, enter: (phase: ConnectionPhase) => void, callback: Callback): void {
     const { proxy } = this.#options;
     if (proxy === undefined) {
-      // undici returns the socket, although its declarations do not say so.
-      const socket: unknown = this.#openSocket(target, callback);
-      if (!(socket instanceof Socket)) return;
+      const socket = this.#openSocket(target, callback);
       socket.once('lookup', (error) => enter(error ? 'lookup' : 'connect'));
       socket.once('connect', () => enter('tls'));
       return;
@@ -90,6 +87,16 @@ export class Connector {
         this.#openSocket({ ...target, httpSocket }, callback);
       })
       .catch((error: Error) => callback(error, null));
+  }
+
+  /**
+   * Opens a socket that close() ends even while it is connecting. The socket's own `signal` option would leave a listener
+   * on the signal, and with it the closed socket in memory.
+   */
+  #openSocket(target: Target, callback: Callback): Socket {
+    // undici returns the socket, although its declarations do not say so.
+    const socket = this.#connectSocket(target, callback) as unknown as Socket;
+    return addAbortSignal(this.#closing, socket);
   }
 }
 
