@@ -1,15 +1,12 @@
-import { setMaxListeners } from 'node:events';
 import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
 import type { HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { DeliveryError } from '../../core/support/errors.js';
+import { LinkedSignal } from '../../core/support/linked-signal.js';
 import type { BrokerMessage } from './broker-message.js';
 
 /** A handler has given up without throwing. */
 class GaveUpError extends DeliveryError {}
-
-/** For each signal that aborts when a shutdown begins, one that aborts `shutdownGraceMs` later. */
-const AFTER_GRACE = new WeakMap<AbortSignal, AbortSignal>();
 
 /**
  * Rolls back a broker handler that has given up without throwing: application code has rejected its message, or it has
@@ -18,7 +15,8 @@ const AFTER_GRACE = new WeakMap<AbortSignal, AbortSignal>();
  */
 export class AttemptWatch {
   private readonly rejected = new Set<GuardedHandler>();
-  private givenSignal: AbortSignal | undefined;
+  private given: LinkedSignal | undefined;
+  private hasEnded = false;
   private revoked: AbortSignal | undefined;
 
   /** A standalone microservice closes its server before its modules, so that also counts as a shutdown. */
@@ -30,7 +28,8 @@ export class AttemptWatch {
   /** Forgets the earlier attempts. One that begins after the message was revoked tests for an outage, and has its own grace period. */
   begin(): void {
     this.rejected.clear();
-    this.givenSignal = undefined;
+    this.given?.unlink();
+    this.given = undefined;
     this.revoked = this.broker.revoked?.aborted ? AbortSignal.abort() : this.broker.revoked;
   }
 
@@ -39,11 +38,21 @@ export class AttemptWatch {
     for (const handler of handlers) this.rejected.add(handler);
   }
 
-  /** A handler that never asks for the signal may finish at any time. */
+  /**
+   * A handler that never asks for the signal may finish at any time. Each attempt has its own signal, because many clients
+   * never remove their listener from it.
+   */
   takeSignal(): AbortSignal {
-    const { shutdown, options } = this.inbox;
-    this.givenSignal ??= afterGrace(shutdown.signalWith(this.revoked ?? this.broker.closing), options.shutdownGraceMs);
-    return this.givenSignal;
+    const { shutdown } = this.inbox;
+    const sources = this.hasEnded ? [] : shutdown.signalsWith(this.revoked ?? this.broker.closing);
+    this.given ??= new LinkedSignal(sources.map((source) => shutdown.afterGrace(source)));
+    return this.given.signal;
+  }
+
+  /** Call it after the last attempt, whose signal would otherwise stay in memory. */
+  end(): void {
+    this.hasEnded = true;
+    this.given?.unlink();
   }
 
   readonly apply: ApplyEvent = (handler, event, call) =>
@@ -51,7 +60,7 @@ export class AttemptWatch {
       this.throwIfRejected(handler);
       const result = await call(input);
       this.throwIfRejected(handler);
-      if (!this.givenSignal?.aborted) return result;
+      if (!this.given?.signal.aborted) return result;
       throw new GaveUpError(`${handler.where} returned after its signal had aborted.`);
     });
 
@@ -66,16 +75,4 @@ export class AttemptWatch {
       `Application code rejected the message of ${handler.where}, so the attempt was rolled back. Throw the cause instead, or NonRetryableError to park the message at once.`,
     );
   }
-}
-
-function afterGrace(stopping: AbortSignal, graceMs: number): AbortSignal {
-  const known = AFTER_GRACE.get(stopping);
-  if (known !== undefined) return known;
-  const over = new AbortController();
-  setMaxListeners(0, over.signal);
-  AFTER_GRACE.set(stopping, over.signal);
-  const begin = (): void => void setTimeout(() => over.abort(), graceMs).unref();
-  if (stopping.aborted) begin();
-  else stopping.addEventListener('abort', begin);
-  return over.signal;
 }

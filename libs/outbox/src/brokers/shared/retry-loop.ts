@@ -9,8 +9,9 @@ import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { orderedAggregateOf } from '../../core/inbox/stale-events.js';
 import { runIsolated } from '../../core/support/background.js';
 import { DeliveryError, type InboxRefusedError } from '../../core/support/errors.js';
+import { waitForAny } from '../../core/support/linked-signal.js';
 import { describeError } from '../../core/support/log-text.js';
-import { monotonicMs, waitFor } from '../../core/support/timing.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { AttemptWatch } from './attempt-watch.js';
@@ -53,7 +54,7 @@ export class RetryLoop implements Sender {
   /** The first handler's inbox. Any inbox would do, because they all shut down together. */
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
-  private readonly stopping: AbortSignal;
+  private readonly stopping: readonly AbortSignal[];
   private readonly poisonDetector: PoisonMessageDetector;
   private readonly attempts: AttemptWatch;
   private readonly reservation: Reservation;
@@ -77,7 +78,7 @@ export class RetryLoop implements Sender {
     private readonly callers: () => readonly GuardedHandler[] = () => handlers,
   ) {
     this.inbox = handlers[0].inbox;
-    this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
+    this.stopping = this.inbox.shutdown.signalsWith(broker.revoked ?? broker.closing);
     this.attempts = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
@@ -116,6 +117,7 @@ export class RetryLoop implements Sender {
     } finally {
       this.leaveSlots();
       this.place?.leave();
+      this.attempts.end();
       endWork();
     }
     if (decision === 'deliver-again') await trySettle(broker, () => broker.deliverAgain?.(this.longestDelayMs()));
@@ -225,12 +227,12 @@ export class RetryLoop implements Sender {
     if (reason === 'outage') {
       // The message keeps its turn and its slot, because other messages would fail too. Retries continue even if the
       // broker has taken the message back, because they detect when the database is available again.
-      const closing = this.inbox.shutdown.signalWith(this.broker.closing);
-      await waitFor(delayMs, closing);
-      return !closing.aborted;
+      const closing = this.inbox.shutdown.signalsWith(this.broker.closing);
+      await waitForAny(delayMs, closing);
+      return !closing.some(({ aborted }) => aborted);
     }
     this.place?.pause();
-    await this.idle(waitFor(delayMs, this.stopping));
+    await this.idle(waitForAny(delayMs, this.stopping));
     return this.takeTurn();
   }
 
@@ -246,7 +248,7 @@ export class RetryLoop implements Sender {
   }
 
   private get mustHandOver(): boolean {
-    return this.broker.redelivers && this.stopping.aborted;
+    return this.broker.redelivers && this.stopping.some(({ aborted }) => aborted);
   }
 
   /**

@@ -24,13 +24,13 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
   private readonly logger = new Logger('Inbox');
   private readonly stopping = new AbortController();
   private readonly modulesDestroyed = new AbortController();
-  private readonly combinedSignals = new WeakMap<AbortSignal, AbortSignal>();
+  private readonly signalsAfterGrace = new WeakMap<AbortSignal, AbortSignal>();
 
   constructor(
     private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>,
     private readonly dataSource?: DataSource,
   ) {
-    setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal);
+    setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal); // each waiting message listens
   }
 
   /** Aborts when shutdown begins. */
@@ -38,16 +38,21 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
     return this.stopping.signal;
   }
 
-  /** Aborts when shutdown begins, or with the given signal of a server or channel. */
-  signalWith(other: AbortSignal | undefined): AbortSignal {
-    if (other === undefined) return this.signal;
-    let combined = this.combinedSignals.get(other);
-    if (combined === undefined) {
-      combined = AbortSignal.any([this.signal, other]);
-      setMaxListeners(0, combined);
-      this.combinedSignals.set(other, combined);
-    }
-    return combined;
+  /** The signal of the shutdown, and the given one of a server or channel. */
+  signalsWith(other: AbortSignal | undefined): readonly AbortSignal[] {
+    return other === undefined ? [this.signal] : [this.signal, other];
+  }
+
+  /** Returns a signal that aborts `shutdownGraceMs` after the given one. */
+  afterGrace(stopping: AbortSignal): AbortSignal {
+    const known = this.signalsAfterGrace.get(stopping);
+    if (known !== undefined) return known;
+    const over = new AbortController();
+    this.signalsAfterGrace.set(stopping, over.signal);
+    const begin = (): void => void setTimeout(() => over.abort(), this.options.shutdownGraceMs).unref();
+    if (stopping.aborted) begin();
+    else stopping.addEventListener('abort', begin);
+    return over.signal;
   }
 
   /** Begins the shutdown, and waits up to `shutdownGraceMs` for running handlers, hooks and cancel requests. */

@@ -199,6 +199,8 @@ async function redriveMessage(
       );
     } catch (error) {
       throw caller.watch.explain(error, handler.where) ?? error;
+    } finally {
+      attempts.end();
     }
     // A test's transaction may end only after the redrive.
     await message.confirmCommit({ waits: false });

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
@@ -95,7 +94,6 @@ export class RabbitmqMessage implements BrokerMessage {
 export function prepareChannel(channel: Channel, health: ConsumerHealth, prefetchCount: number): AbortSignal {
   InboxChannel.of(channel, health, prefetchCount);
   const closed = new AbortController();
-  setMaxListeners(0, closed.signal);
   CLOSED.set(channel, closed.signal);
   channel.on('close', () => closed.abort());
   return closed.signal;

@@ -41,7 +41,7 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   constructor(
     message: ConsumedMessage,
     private readonly settlement: Settlement,
-    /** Aborts when the server starts closing. A handler that is waiting should then throw or call `deliverAgain()`. */
+    /** Aborts if the server starts closing while the message is processed. A waiting handler should then throw or call `deliverAgain()`. */
     readonly signal: AbortSignal = new AbortController().signal,
     /** Lets another message use this one's concurrency slot until `wait` resolves. The message stays reserved. */
     readonly idle: (wait: Promise<unknown>) => Promise<void> = (wait) => wait.then(() => undefined),

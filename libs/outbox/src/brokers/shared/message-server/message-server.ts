@@ -4,6 +4,7 @@ import { lastValueFrom } from 'rxjs';
 import { peekJson } from '../../../core/event/json.js';
 import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { LinkedSignal } from '../../../core/support/linked-signal.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { untilAborted, withDeadline } from '../../../core/support/timing.js';
@@ -78,7 +79,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     super();
     warnAboutVersions('@nestjs/microservices');
     this.workload = new Workload(limits.concurrency);
-    setMaxListeners(0, this.closing); // every message may listen
+    setMaxListeners(0, this.closing); // each activity and each waiting message listens
     this.initializeSerializer({});
     this.initializeDeserializer({});
   }
@@ -195,7 +196,9 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     predecessor?: Promise<boolean>,
   ): Promise<boolean> {
     return this.workload.add(async (idle) => {
-      const context = new MessageContext(message, settlement, this.closing, (wait) =>
+      // The message has its own signal, because many clients never remove their listener from it.
+      const closing = new LinkedSignal([this.closing]);
+      const context = new MessageContext(message, settlement, closing.signal, (wait) =>
         idle(wait).then(() => this.noteProgress()),
       );
       this.noteProgress();
@@ -207,6 +210,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
         this.logger.error(logLine(phrase, { source: message.source, error: describeError(error) }));
         await context.deliverAgain(REDELIVERY_MS).catch(() => undefined); // the broker's timeout redelivers it
       }
+      closing.unlink();
       this.noteProgress();
       return context.wasConfirmed();
     }, predecessor);

@@ -213,6 +213,7 @@ class BrokerRequest implements Sender {
   }
 
   private accept(): Promise<void> {
+    this.attempts.end();
     this.acknowledgement ??= trySettle(this.broker, () => this.broker.accept?.());
     return this.acknowledgement;
   }
