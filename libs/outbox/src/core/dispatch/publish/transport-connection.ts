@@ -1,6 +1,7 @@
 import { ConnectionError } from '../../support/errors.js';
+import { waitForAny } from '../../support/linked-signal.js';
 import { describeError } from '../../support/log-text.js';
-import { halfJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
+import { halfJitterMs, monotonicMs } from '../../support/timing.js';
 import { AT_ONCE, type NextClaim } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { Breakers } from '../retry/breakers.js';
@@ -58,7 +59,7 @@ export class TransportConnection {
     const { publishTimeoutMs } = this.parts.destination;
     this.connecting ??= this.startConnecting();
     const over = new AbortController();
-    const tooLate = waitFor(publishTimeoutMs, AbortSignal.any([draining, over.signal])).then(() => {
+    const tooLate = waitForAny(publishTimeoutMs, [draining, over.signal]).then(() => {
       if (!draining.aborted && !over.signal.aborted)
         throw new ConnectionError(`no connection within ${publishTimeoutMs} ms`);
     });
