@@ -83,11 +83,13 @@ function validStatement(step: Statement, { isInCall, manager }: Place): Statemen
 
 function validScope({ via }: Scope, place: Place, forks: number): ScopeVia {
   const { isInCall, manager } = place;
-  // The library refuses the writes of these two.
+  const mayBeUnjoined = place.mayBeInPlain && (!isInCall || place.mayBeLate);
+  // The library refuses the writes of these three.
   if (via === 'query-runner' && isInCall) return 'data-source-transaction';
-  if (via === 'outbox-transaction' && place.mayBeInPlain && (!isInCall || place.mayBeLate)) return 'emits-event';
+  if (via === 'outbox-transaction' && mayBeUnjoined) return 'emits-event';
+  if (via === 'inbox' && mayBeUnjoined) return 'emits-event';
   if (via === 'emits-event-with-manager' && manager === 'none') return 'emits-event';
-  if (via === 'inbox-with-manager' && manager === 'none') return 'inbox';
+  if (via === 'inbox-with-manager' && manager === 'none') return mayBeUnjoined ? 'emits-event' : 'inbox';
   if (via === 'manager-transaction' && manager !== 'call') {
     // TypeORM's own nested transactions corrupt its depth counter when they overlap with other work.
     const isAlone = manager !== 'none' && forks === place.forksBeforeTransaction;
