@@ -392,6 +392,26 @@ it.skipIf(nats.mayLack).each<[string, (queue: { place: string; prefix: string })
   expect(await committed()).toEqual(['audit', 'shipping']);
 });
 
+it.skipIf(nats.mayLack).each<[string, (context: { accept(): Promise<void> }) => Promise<void>]>([
+  ['returns', async () => undefined],
+  ['accepts the message', (context) => context.accept()],
+])('on JetStream, an event is parked for a wildcard that yields to an ordinary handler that %s', async (_, work) => {
+  const queue = await openJetStream();
+  // No class has this type, so the startup cannot know its subject.
+  const metrics = controller('Metrics', on('order.archived'));
+  metrics.work.mockImplementation(work);
+  const { committed, parked } = await startConsumer(queue.consumer(), [
+    inboxController('audit', on(`${queue.prefix}.event.>`), {}),
+    inboxController('billing', on(`${queue.prefix}.event.>`), { events: ['invoice.sent'] }),
+    metrics,
+  ]);
+  await publish(queue, { type: 'order.archived' });
+  await expect.poll(queue.remaining).toBe(0);
+  expect(await parked.list()).toMatchObject([{ consumer: 'audit' }]);
+  await parked.redrive();
+  expect([await committed(), metrics.work.mock.calls.length]).toEqual([['audit'], 1]);
+});
+
 it.skipIf(redis.mayLack || rabbitmq.mayLack).each([
   ['on RabbitMQ', openRabbitmq, []],
   ['beside a controller', openRedis, [controller('Metrics', on('order.paid'))]],

@@ -259,6 +259,8 @@ class SupervisedServer implements RoutedServer {
   private receive(registration: Registration, handler: NestHandler, self: unknown, args: unknown[]): Promise<unknown> {
     if (this.inboxes.size === 0) return handler.apply(self, args);
     const [data, context] = args;
+    const ofPlace = this.takeBypassed(context);
+    if (registration.methods.length === 0) this.parkOnAccept(context, data, ofPlace);
     const broker = registration.methods.length > 0 ? this.brokerMessageOf(context, data) : undefined;
     // If the server is not supported, InboxGuard reports that.
     if (broker === undefined) return runIsolated(() => handler.apply(self, args));
@@ -267,13 +269,26 @@ class SupervisedServer implements RoutedServer {
     const { group } = registration;
     const isEvent = registration.isEvent || this.hasNoCaller(broker, context);
     if (!isEvent) return group.reply(broker, handler, args);
-    const patterns = this.bypassed.get(Object(context)) ?? [];
-    const bypassed = this.registrationsOf(patterns)
-      .flatMap(({ methods }) => methods)
+    const bypassed = ofPlace
       .concat(this.check.wildcardHandlersOf(broker))
       .filter((method) => !registration.methods.includes(method));
     const parking = this.parkIfMissed(broker, registration.members);
     return parking ?? Promise.resolve(group.receiveEvent(this.check.withParkingFor(broker, bypassed), args));
+  }
+
+  /** The inbox handlers of a message's place that the server has not selected. Only the first handler of a pattern gets them. */
+  private takeBypassed(context: unknown): HandlerMethod[] {
+    const patterns = this.bypassed.get(Object(context)) ?? [];
+    this.bypassed.delete(Object(context));
+    return this.registrationsOf(patterns).flatMap(({ methods }) => methods);
+  }
+
+  /** A handler without the inbox has taken a message from these. It or the server acknowledges it through the context. */
+  private parkOnAccept(context: unknown, data: unknown, bypassed: readonly HandlerMethod[]): void {
+    const broker = bypassed.length > 0 ? this.brokerMessageOf(context, data) : undefined;
+    if (broker === undefined) return;
+    const parking = this.check.withParkingFor(broker, bypassed);
+    Object.assign(Object(context), { accept: async () => parking.accept?.() });
   }
 
   private registrationsOf(patterns: readonly string[]): Registration[] {
