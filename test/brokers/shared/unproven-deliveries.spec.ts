@@ -58,7 +58,7 @@ describe('ClientProxyTransport without "method"', () => {
     ['a queue that expires by an argument', () => rmqClient({ queueOptions: { arguments: { 'x-expires': 5000 } } })],
   ])('refuses a client for %s, which either method accepts', (_, create) => {
     const client = create();
-    expect(() => new ClientProxyTransport({ client })).toThrow('Set "method"');
+    expect(() => new ClientProxyTransport({ client })).toThrow(/set "method"/i);
     for (const method of ['emit', 'send'] as const) new ClientProxyTransport({ client, method });
   });
 

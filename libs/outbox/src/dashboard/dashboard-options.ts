@@ -118,7 +118,7 @@ export function resolveDashboardOptions(options: OutboxDashboardOptions) {
 function refuseWithoutGuard({ guards, path }: OutboxDashboardOptions): void {
   if (guards?.length > 0) return;
   throw new ConfigurationError(
-    `the outbox dashboard at "${path}" has no guard, so anyone could read payloads and discard events. Use OutboxDashboardModule.forRoot({ guards: [...] }). The page "The dashboard" has a short guard for trying it.`,
+    `the outbox dashboard at "${path}" has no guard, so anyone could read payloads and discard events. Use OutboxDashboardModule.forRoot({ guards: [...] }). See "Trying it with a token" in docs/operations/dashboard.md.`,
   );
 }
 

@@ -255,10 +255,11 @@ function requireAcknowledgingClient(client: object): void {
   const isRabbitmq = 'setupChannel' in client;
   const risk = isRabbitmq ? findQueueRisk(client) : 'cannot tell whether anything has received an emitted event';
   if (risk === undefined) return;
-  const advice = isRabbitmq ? ` With 'emit', also give the client "persistent": true.` : '';
-  throw new ConfigurationError(
-    `ClientProxyTransport: this client ${risk}. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.${advice}`,
-  );
+  const choice = `"method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`;
+  const advice = isRabbitmq
+    ? `Send to a named, durable queue that the client declares. Or set ${choice} With 'emit', also give the client "persistent": true.`
+    : `Set ${choice}`;
+  throw new ConfigurationError(`ClientProxyTransport: this client ${risk}. ${advice}`);
 }
 
 /** `ClientRMQ` does not notice that a message has reached no queue, so it must send to a lasting one that it has declared. */
