@@ -30,6 +30,7 @@ export class AttemptWatch {
     this.rejected.clear();
     this.given?.unlink();
     this.given = undefined;
+    this.hasEnded = false;
     this.revoked = this.broker.revoked?.aborted ? AbortSignal.abort() : this.broker.revoked;
   }
 

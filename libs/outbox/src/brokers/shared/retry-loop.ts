@@ -51,6 +51,8 @@ export class RetryLoop implements Sender {
   /** One for each handler. */
   readonly messages: readonly InboundMessage[];
   readonly apply: ApplyEvent;
+  /** Has the signal of the handlers without the inbox, which can outlast every attempt. Whoever calls them ends it. */
+  readonly others: AttemptWatch;
   /** The first handler's inbox. Any inbox would do, because they all shut down together. */
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
@@ -80,13 +82,14 @@ export class RetryLoop implements Sender {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalsWith(broker.revoked ?? broker.closing);
     this.attempts = new AttemptWatch(this.inbox, broker);
+    this.others = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.poisonDetector = new PoisonMessageDetector(broker, handlers[0]);
     this.reservation = {
       health: this.inbox.health,
       noteRequest: (request, delayMs) => this.noteRequest(request, delayMs),
-      takeSignal: () => this.attempts.takeSignal(),
+      takeSignal: () => (this.callers().length > 0 ? this.attempts : this.others).takeSignal(),
     };
   }
 

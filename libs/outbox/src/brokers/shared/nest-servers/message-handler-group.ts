@@ -86,7 +86,7 @@ export class MessageHandlerGroup {
 
     let unguardedValues: Promise<Values> | undefined;
     const guardedValues = loop.run(data, (input) => {
-      unguardedValues ??= handledLater(callAll(unguarded, input));
+      unguardedValues ??= handledLater(callAll(unguarded, input).finally(() => loop.others.end()));
       const due = this.members.filter(({ guarded }) => guarded.some((handler) => loop.isDue(handler)));
       return callAll(due, input);
     });
@@ -143,7 +143,11 @@ class BrokerRequest implements Sender {
   ) {
     const attempts = new AttemptWatch(handler.inbox, broker);
     this.attempts = attempts;
-    this.apply = attempts.apply;
+    this.apply = (...args) => {
+      // An interceptor can retry a failed run, whose signal has ended with the acknowledgement.
+      if (this.acknowledgement !== undefined) attempts.begin();
+      return attempts.apply(...args);
+    };
     this.message = new InboundMessage(handler, this);
     broker.reserve?.({
       health: handler.inbox.health,

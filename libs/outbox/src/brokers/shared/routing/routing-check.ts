@@ -219,7 +219,7 @@ function describeMissed({ where }: HandlerMethod, patterns: readonly string[]): 
   // Adding another wildcard can give the handler events that it has not asked for.
   if (patterns.some((pattern) => /[*#>]/.test(pattern))) {
     return [
-      `${where} would miss the messages that also match ${missed}, because only one pattern gets each message. If it should get every message of ${missed}, add that to the list in its @EventPattern. Otherwise, replace its wildcard with the exact types that it takes, and add those to the other handler's list too.`,
+      `${where} would miss the messages that also match ${missed}, because only one pattern gets each message. If it should get every message of ${missed}, add that to the list in its @EventPattern. Otherwise, replace its wildcard with the exact types that it takes, and add those that match ${missed} to the other handler's list too.`,
     ];
   }
   return [
