@@ -88,6 +88,15 @@ describe("the owner of the order's trigger", () => {
     expect(await findingOf(as(application), 'order trigger')).toBeUndefined();
   });
 
+  it('cannot order events while the trigger is disabled, so that fails the start too', async () => {
+    await admin.query('alter table outbox_delivery disable trigger user');
+    const step = 'alter table "public"."outbox_delivery" enable trigger place_at_commit';
+    await expect(start().then((app) => app.close())).rejects.toThrow(`As role ${migrator}, run \`${step}\``);
+    expect(await findingOf(as(application), 'order trigger')).toMatchObject({ status: 'problem' });
+    await admin.query(`begin; set local role ${migrator}; ${step}; commit`);
+    await expectCommitOrder();
+  });
+
   it('fails the start if a restrictive policy applies to it, and names that policy', async () => {
     await admin.query(`${FORCE}; ${policy('own', `to ${migrator} using (true)`)};
       ${policy('only_app', `as restrictive using (current_user = '${application}')`)}`);

@@ -13,12 +13,13 @@ const IS_SECURED = `c.relrowsecurity and not (o.rolsuper or o.rolbypassrls)
 const READ_AND_UPDATE = `unnest(array['r', 'w']) as command`;
 
 /**
- * What the owner of the order's trigger lacks to read and update every row of the queue $1. All names are quoted for SQL.
- * Reads only the catalog, so a role that only emits can run it. No row: the queue has no trigger that runs as its owner.
+ * Whether the order's trigger is disabled, and what its owner lacks to read and update every row of the queue $1. All names are
+ * quoted for SQL. Reads only the catalog, so a role that only emits can run it.
+ * No row: the queue has no trigger that runs as its owner.
  */
 export const READ_TRIGGER_OWNER_SQL = `select o.oid::regrole::text as role, c.relowner::regrole::text as queue_owner,
   n.oid::regnamespace::text as schema, n.nspowner::regrole::text as schema_owner,
-  quote_ident(left('order_trigger_' || o.rolname, 63)) as policy,
+  quote_ident(left('order_trigger_' || o.rolname, 63)) as policy, t.tgenabled not in ('O', 'A') as is_disabled,
   not has_schema_privilege(o.oid, n.oid, 'usage') as lacks_schema,
   not (has_table_privilege(o.oid, c.oid, 'select') and has_table_privilege(o.oid, c.oid, 'update')) as lacks_grant,
   ${IS_SECURED} and exists (select from ${READ_AND_UPDATE}

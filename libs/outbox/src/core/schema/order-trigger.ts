@@ -10,7 +10,7 @@ export interface TriggerObstacle {
 }
 
 /**
- * Undefined if the role as which the order's trigger runs can read and update every row of the queue. Without a privilege,
+ * Undefined if the order's trigger is enabled, and its role can read and update every row of the queue. Without a privilege,
  * commits fail. Under row-level security, the trigger finds no later delivery and leaves the wrong order without an error.
  */
 export async function findTriggerObstacle(
@@ -20,6 +20,12 @@ export async function findTriggerObstacle(
   const [owner] = (await client.query(READ_TRIGGER_OWNER_SQL, [delivery])).rows;
   if (owner === undefined) return undefined;
   const { role, schema, policy, restrictive, queue_owner: queueOwner, schema_owner: schemaOwner } = owner;
+  if (owner.is_disabled) {
+    return {
+      found: 'the trigger that orders events is disabled, so they would arrive out of order',
+      advice: `As role ${queueOwner}, run \`alter table ${delivery} enable trigger place_at_commit\`.`,
+    };
+  }
   const steps = [
     owner.lacks_schema && `As role ${schemaOwner}, run \`grant usage on schema ${schema} to ${role}\`.`,
     owner.lacks_grant && `As role ${queueOwner}, run \`grant select, update on ${delivery} to ${role}\`.`,
