@@ -1,15 +1,16 @@
+import { AsyncResource } from 'node:async_hooks';
 import { once } from 'node:events';
-import { Controller, UseInterceptors } from '@nestjs/common';
+import { Controller, type Type, UseInterceptors } from '@nestjs/common';
 import { ClientProxyFactory, MessagePattern, Transport } from '@nestjs/microservices';
 import { findFreePort } from 'embedded-postgres-server';
 import { type HandlerAttempt, Inbox, InboxAttempt, RetryLaterError } from 'nestjs-transactional-outbox';
 import { retry } from 'rxjs';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { InboxShutdown } from '../../../libs/outbox/src/core/inbox/inbox-shutdown.js';
-import { redis } from '../../support/brokers.js';
+import { nats, redis } from '../../support/brokers.js';
 import { gate } from '../../support/gate.js';
 import { controller, inboxController, on, publish, startConsumer } from './consumer.js';
-import { openRedis } from './queues.js';
+import { openJetStream, openRedis } from './queues.js';
 
 it.skipIf(redis.mayLack).each([
   ['has committed', 1, () => undefined],
@@ -65,4 +66,41 @@ it('a shutdown aborts the second run of a request that an interceptor of the cla
   await expect.poll(() => signals).toHaveLength(2);
   await app.get(InboxShutdown).stop();
   await expect.poll(() => signals[1]?.aborted).toBe(true);
+});
+
+describe.skipIf(nats.mayLack)('a handler without the inbox, whose message is parked for a wildcard,', () => {
+  async function start(others: Type[] = []) {
+    const queue = await openJetStream();
+    const metrics = controller('Metrics', on('order.archived'));
+    const audit = inboxController('audit', on(`${queue.prefix}.event.>`), {});
+    const consumer = await startConsumer(queue.consumer(), [audit, ...others, metrics], { shutdownGraceMs: 10 });
+    const ended = gate();
+    onTestFinished(ended.open);
+    let readSignal = (): AbortSignal => expect.unreachable();
+    metrics.work.mockImplementation((context) => {
+      // The signal depends on the handler that asks for it.
+      readSignal = AsyncResource.bind(() => context.signal);
+      return ended.opened;
+    });
+    await publish(queue, { type: 'order.archived' });
+    await expect.poll(() => metrics.work).toHaveBeenCalled();
+    return { ...consumer, queue, context: metrics.work.mock.calls[0]?.[0], readSignal };
+  }
+
+  it('is aborted by a shutdown, also if it shares the message', async () => {
+    const { app, readSignal, queue } = await start([inboxController('archive', on('order.archived'), {})]);
+    await expect.poll(queue.remaining).toBe(0);
+    const signal = readSignal();
+    await app.get(InboxShutdown).stop();
+    await expect.poll(() => signal.aborted).toBe(true);
+  });
+
+  it('acknowledges the message if it finishes during a shutdown', async () => {
+    const { app, queue, context, parked } = await start();
+    await app.get(InboxShutdown).stop();
+    await context.accept();
+    expect(await context.wasAcknowledged()).toBe(true);
+    await expect.poll(queue.remaining).toBe(0);
+    expect(await parked.list()).toMatchObject([{ consumer: 'audit' }]);
+  });
 });

@@ -260,10 +260,15 @@ class SupervisedServer implements RoutedServer {
     if (this.inboxes.size === 0) return handler.apply(self, args);
     const [data, context] = args;
     const ofPlace = this.takeBypassed(context);
-    if (registration.methods.length === 0) this.parkOnAccept(context, data, ofPlace);
-    const broker = registration.methods.length > 0 ? this.brokerMessageOf(context, data) : undefined;
+    const callPlainly = (): Promise<unknown> => runIsolated(() => handler.apply(self, args));
+    const concernsInbox = registration.methods.length > 0 || ofPlace.length > 0;
+    const broker = concernsInbox ? this.brokerMessageOf(context, data) : undefined;
     // If the server is not supported, InboxGuard reports that.
-    if (broker === undefined) return runIsolated(() => handler.apply(self, args));
+    if (broker === undefined) return callPlainly();
+    if (registration.methods.length === 0) {
+      // A handler without the inbox can acknowledge the message at any time, so it runs after the parking.
+      return this.check.parkAhead(broker, ofPlace).then((isKept) => (isKept ? callPlainly() : undefined));
+    }
 
     registration.group ??= this.groupOf(registration.members);
     const { group } = registration;
@@ -281,14 +286,6 @@ class SupervisedServer implements RoutedServer {
     const patterns = this.bypassed.get(Object(context)) ?? [];
     this.bypassed.delete(Object(context));
     return this.registrationsOf(patterns).flatMap(({ methods }) => methods);
-  }
-
-  /** A handler without the inbox has taken a message from these. It or the server acknowledges it through the context. */
-  private parkOnAccept(context: unknown, data: unknown, bypassed: readonly HandlerMethod[]): void {
-    const broker = bypassed.length > 0 ? this.brokerMessageOf(context, data) : undefined;
-    if (broker === undefined) return;
-    const parking = this.check.withParkingFor(broker, bypassed);
-    Object.assign(Object(context), { accept: async () => parking.accept?.() });
   }
 
   private registrationsOf(patterns: readonly string[]): Registration[] {

@@ -95,8 +95,24 @@ export class RoutingCheck {
     const type = bypassed.length > 0 ? typeOf(broker.raw()) : undefined;
     if (type === undefined) return broker;
     const takers = bypassed.filter((method) => this.handlers.require(method).types?.has(type) ?? true);
-    const accept = (): void | Promise<void> => this.park(broker, takers, type) ?? broker.accept?.();
+    // A reservation would replace the members of a context that other handlers are still using.
+    const unreserved: BrokerMessage = Object.create(broker, { reserve: { value: undefined } });
+    const accept = (): void | Promise<void> => this.park(unreserved, takers, type) ?? broker.accept?.();
     return Object.create(broker, { accept: { value: accept } });
+  }
+
+  /**
+   * Parks the message for the handlers that it has bypassed, without acknowledging it.
+   *
+   * @returns false if it has gone back to the broker instead, as at a shutdown.
+   */
+  async parkAhead(broker: BrokerMessage, bypassed: readonly HandlerMethod[]): Promise<boolean> {
+    let isKept = false;
+    const accept = (): void => {
+      isKept = true;
+    };
+    await this.withParkingFor(Object.create(broker, { accept: { value: accept } }), bypassed).accept?.();
+    return isKept;
   }
 
   /** The handlers that have a wildcard that matches the message's topic. */
