@@ -357,7 +357,7 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
       await outsideTransaction(() => app.outbox.transaction(() => app.outbox.cancel({ key: 'b' })));
       await app.outbox.transaction(() => app.outbox.erase({ aggregateType: 'order', aggregateId: '7', dryRun: true }));
       await app.outbox.transaction((own) => own.query('select now(), count(*) from orders'));
-      await app.receive(app.saveAmbient);
+      await outsideTransaction(() => app.receive(app.saveAmbient));
       await app.place(() => app.outbox.transaction(app.emit));
       await acme.delete((await acme.create({ url: 'http://127.0.0.1:1/' })).id);
     });
