@@ -122,19 +122,22 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       expect(reported[0]).toBe(errors.at(-1));
     });
 
-    it('other messages run during a deferral, and closing aborts the signal', async () => {
+    it('other messages run during a deferral, and closing aborts the signal of a running handler', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       const signals: AbortSignal[] = [];
       const service = await ledger.start(queue.consumer(), {
         inbox: { shutdownGraceMs: 10 },
-        work(step, { signal }) {
-          signals.push(signal);
+        async work(step, { signal }) {
           if (step === 'a') throw new RetryLaterError('not yet', 3_600_000);
+          if (step === 'b') return;
+          signals.push(signal);
+          await once(signal, 'abort');
         },
       });
       await publish(queue, 'a', 'b');
       await expect.poll(ledger.effects, PATIENT).toEqual(['b']);
-      expect(signals[0]?.aborted).toBe(false);
+      await publish(queue, 'c');
+      await expect.poll(() => signals[0]?.aborted, PATIENT).toBe(false);
       await service.close();
       await expect.poll(() => signals[0]?.aborted).toBe(true);
     });
