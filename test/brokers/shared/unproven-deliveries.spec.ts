@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { jetstreamManager, type RetentionPolicy } from '@nats-io/jetstream';
-import { connect } from '@nats-io/transport-node';
+import { connect, errors } from '@nats-io/transport-node';
 import { ClientKafka, ClientNats, ClientRedis, ClientRMQ, ClientTCP, RmqRecord } from '@nestjs/microservices';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { NatsTransport, type NatsTransportOptions } from 'nestjs-transactional-outbox/nats';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { nats, rabbitmq } from '../../support/brokers.js';
 import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
@@ -148,6 +148,20 @@ describe('a JetStream stream with interest retention', () => {
       expect(await count()).toBe(1);
     },
   );
+
+  it.skipIf(nats.mayLack)('gets no event after a lookup that has timed out', async () => {
+    const { subject, addConsumer, count } = await openStream({ servers: nats.url });
+    await addConsumer();
+    const first = await connect({ servers: nats.url });
+    vi.spyOn(first, 'request').mockRejectedValueOnce(new errors.TimeoutError());
+    const unused = [first];
+    const open = async () => unused.pop() ?? connect({ servers: nats.url });
+    const transport = closedAfterTest(new NatsTransport({ nats: open, subject }));
+    for (const cause of [/did not return .*"allowInterestRetention: true"/, /has interest retention/]) {
+      expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringMatching(cause) });
+    }
+    expect(await count()).toBe(0);
+  });
 
   it.skipIf(nats.mayLack)('gets events without any lookup if it is allowed', async () => {
     const { subject, addConsumer, count } = await openStream({ servers: nats.url });

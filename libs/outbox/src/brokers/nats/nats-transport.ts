@@ -18,7 +18,7 @@ import { percentEncode } from '../../formats/message.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
-import { deniedOperation, StreamRetention } from './stream-retention.js';
+import { deniedOperation, LookupTimeoutError, StreamRetention } from './stream-retention.js';
 
 /** Defined by the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
@@ -129,6 +129,10 @@ export class NatsTransport implements Transport {
       }
       return duplicate ? { kind: 'delivered', duplicate } : delivered;
     } catch (error) {
+      if (error instanceof LookupTimeoutError) {
+        this.#lazyConnection.discard(session); // the connection may be dead
+        return { kind: 'unreachable', error: error.message };
+      }
       // Reconnect, because the client subscribes to its reply subject only once per connection.
       if (deniedOperation(error) === 'subscription') this.#lazyConnection.discard(session);
       return error instanceof errors.TimeoutError ? undefined : natsFailure(error, subject);

@@ -1,8 +1,13 @@
 import { jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { errors, type NatsConnection } from '@nats-io/transport-node';
+import { ConnectionError } from '../../core/support/errors.js';
 import { subjectsOverlap } from './server/subjects.js';
 
 const REQUEST_TIMEOUT_MS = 2000;
+const LOOKUP_TIMED_OUT = `NATS did not return the stream's configuration within ${REQUEST_TIMEOUT_MS} ms. If this sender can never reach the JetStream API, set "allowInterestRetention: true", which skips that check.`;
+
+/** The stream's retention is unknown, so nothing has been published. */
+export class LookupTimeoutError extends ConnectionError {}
 
 /**
  * Finds the streams with interest retention, which acknowledge and drop a message that no consumer selects. They must be
@@ -18,7 +23,7 @@ export class StreamRetention {
   /**
    * Maps each subject whose stream has interest retention to the name of that stream.
    *
-   * @throws the client's error if the user may not receive any response.
+   * @throws the client's error if the user may not receive any response; LookupTimeoutError if none arrives in time.
    */
   async findDropping(subjects: readonly string[]): Promise<ReadonlyMap<string, string>> {
     const dropping = new Map<string, string>();
@@ -40,8 +45,9 @@ export class StreamRetention {
       return (await streams.info(await streams.find(subject))).config;
     } catch (error) {
       if (deniedOperation(error) === 'subscription') throw error;
+      if (error instanceof errors.TimeoutError) throw new LookupTimeoutError(LOOKUP_TIMED_OUT, error);
       // An account may publish without access to the API. If the stream is missing, the publish reports that.
-      if (deniedOperation(error) !== undefined || error instanceof errors.TimeoutError) this.isReadable = false;
+      if (deniedOperation(error) !== undefined) this.isReadable = false;
       return undefined;
     }
   }
