@@ -63,6 +63,17 @@ describe("@Sensitive() in Nest's mapped types", () => {
     expect(received).toMatchObject({ email: EMAIL });
   });
 
+  it('can be repeated on an IntersectionType() whose other class transforms the same field', async () => {
+    class Trimmed {
+      @Transform(({ value }) => value.trim()) email!: string;
+    }
+    class Both extends IntersectionType(User, Trimmed) {
+      @Sensitive() declare email: string;
+    }
+    expect(plainToInstance(Both, { email: ` ${EMAIL}` }).email).toBe(EMAIL);
+    expect((await shownOf(eventOf(Both, { email: EMAIL }))).payload).toEqual({ id: 'u1', email: MASK });
+  });
+
   it('survives a mixin that copies the members of a prototype', async () => {
     class Mixed {}
     const { constructor: _, ...members } = Object.getOwnPropertyDescriptors(User.prototype);

@@ -23,3 +23,10 @@ it('the log names the class of an exception in a source, without its message', (
   expect(line).toContain('TypeError');
   expect(line).not.toContain('hush');
 });
+
+it('the log has no path of a URL that a refusal quotes', () => {
+  const url = 'https://example.com/hush?key=hush';
+  const line = logged(new InboxRefusedError(`${url} is gone`, 422, { problems: [`${url} is unknown`] }));
+  expect(line).toContain('https://example.com[path] is gone');
+  expect(line).not.toContain('hush');
+});

@@ -13,7 +13,7 @@ import {
   UseFilters,
   UseInterceptors,
 } from '@nestjs/common';
-import { OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { NonRetryableError, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { catchError, defer, from, lastValueFrom, map, mergeWith, of, tap } from 'rxjs';
 import { DataSource, type EntityManager } from 'typeorm';
 import { describe, expect, it, vi } from 'vitest';
@@ -50,6 +50,12 @@ class FailingMiddleware {
 
 describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
   const start = (program: Program) => startProgram({ platform, ...program });
+
+  it("responds without the path of a URL in the handler's error", async () => {
+    const error = new NonRetryableError('https://example.com/hush?key=hush is gone');
+    const app = await start({ controllers: route(() => Promise.reject(error)) });
+    expect((await app.deliver(orderPlaced())).json).toMatchObject({ message: 'https://example.com[path] is gone' });
+  });
 
   it.each([400, 404, 429, 500, 503])('rolls back if it sets the status %i, and processes the retry', async (status) => {
     const onError = vi.fn();
