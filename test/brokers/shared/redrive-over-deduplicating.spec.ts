@@ -5,6 +5,7 @@ import { connect } from '@nats-io/transport-node';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { DeadLetterService, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { ACCOUNT, type BrokerChoice, transportOf } from '../../processes/broker-choice.js';
@@ -78,10 +79,14 @@ describe.each(BROKERS)('a broker that deduplicates messages: $name', ({ isSkippe
     database = await createMigratedDatabase();
     place = await open();
     proxy = await startTcpProxy(place.choice.url);
+    const url = proxy.through(place.choice.url);
+    const isJetStream = place.choice.kind === 'jetstream';
     const destination = {
-      transport: transportOf({ ...place.choice, url: proxy.through(place.choice.url) }),
-      // On a new connection, NatsTransport first waits two seconds for the stream's state, which the proxy swallows too.
-      publishTimeoutMs: place.choice.kind === 'jetstream' ? 4000 : 500,
+      // The proxy would also swallow the response with the stream's retention, and nothing would be published.
+      transport: isJetStream
+        ? new NatsTransport({ nats: url, subject: () => `${place.choice.place}.order`, allowInterestRetention: true })
+        : transportOf({ ...place.choice, url }),
+      publishTimeoutMs: isJetStream ? 4000 : 500,
       leaseMs: 6000,
       retryBaseMs: 1,
       retryCapMs: 1,
