@@ -25,6 +25,7 @@ import { type BrokerAdapter, settlingAdapter } from './brokers/shared/broker-mes
 import { refuseUnsafeServers } from './brokers/shared/nest-servers/server-settings.js';
 import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
+import { HoldWatch } from './brokers/shared/parking/hold-watch.js';
 import { InboxSharedModule, SharedCrashState } from './brokers/shared/shared-crash-state.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { checkAsyncOptions, checkIsGlobal, checkModuleOptions } from './core/config/option-names.js';
@@ -42,6 +43,7 @@ import {
   resolveInboxOptions,
 } from './core/inbox/inbox-options.js';
 import { InboxShutdown } from './core/inbox/inbox-shutdown.js';
+import { GlobalEnhancerMark } from './core/inbox/nest/global-enhancer-mark.js';
 import { HandlerCaller } from './core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
@@ -190,7 +192,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         new InboxHandlers(discovery, { ...services, service }, dataSource, database.table),
       [DiscoveryService, service],
     ),
-    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup]),
+    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup, ApplicationConfig]),
     provide(MAX_BODY_BYTES, ({ options }) => options.maxBodyBytes),
     provide(
       RequestReceiver,
@@ -204,8 +206,8 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     provide(EVENT_HANDLERS, createListeners, [InboxHandlers]),
     provide(
       outboxToken(ParkedMessageService, dataSource),
-      ({ database, caller }, handlers: InboxHandlers) =>
-        new ParkedMessageService(database.failed, handlers, caller, database.audit),
+      ({ database, caller, holds }, handlers: InboxHandlers) =>
+        new ParkedMessageService(database.failed, handlers, caller, database.audit, holds),
       [InboxHandlers],
     ),
   ];
@@ -219,6 +221,7 @@ export interface Internals {
   readonly database: InboxDatabase;
   readonly services: Omit<BrokerServices, 'service'>;
   readonly caller: HandlerCaller;
+  readonly holds: HoldWatch;
   readonly findQueues: () => EventQueue[];
   readonly order: ShutdownOrder;
   readonly modules: ModulesContainer;
@@ -248,7 +251,16 @@ export function createInternals(
   order.stopFirst(() => shutdown.stop());
   const health = new ConsumerHealth(options.stalledAfterMs);
   telemetry.observeIgnored(() => health.ignored);
-  const failures = new FailedMessages(database.failed, options, systemRandom, telemetry, health, shutdown.unfinished);
+  const holds = new HoldWatch(database.failed.holds, health, shutdown.signal);
+  const failures = new FailedMessages(
+    database.failed,
+    options,
+    systemRandom,
+    telemetry,
+    health,
+    holds,
+    shutdown.unfinished,
+  );
   const services: Omit<BrokerServices, 'service'> = {
     options,
     failures,
@@ -265,7 +277,20 @@ export function createInternals(
     },
   });
   const findQueues = (): EventQueue[] => queuesOf(modules);
-  return { options, inherited, dataSource, database, services, caller, findQueues, order, modules, creator, host };
+  return {
+    options,
+    inherited,
+    dataSource,
+    database,
+    services,
+    caller,
+    holds,
+    findQueues,
+    order,
+    modules,
+    creator,
+    host,
+  };
 }
 
 export function createService(internals: Internals, dataSourceName: string): InboxService {
@@ -293,7 +318,9 @@ async function createStarter(
   internals: Internals,
   handlers: InboxHandlers,
   startup: SchemaStartup,
+  config: ApplicationConfig,
 ): Promise<InboxStarter> {
+  if (handlers.guardedMethods.some(({ subscription }) => subscription)) config.addGlobalGuard(new GlobalEnhancerMark());
   attachToGolevelup(internals.creator, handlers, internals.modules);
   await superviseServers(internals.modules, handlers, ADAPTERS);
   return new InboxStarter(internals, handlers, startup);
@@ -342,6 +369,8 @@ class InboxStarter implements OnModuleInit {
     refuseUnsafeSubscribers(modules, this.handlers);
 
     await prepareTables(this.internals, this.startup, 'InboxModule');
+    const consumers = all.filter(({ method }) => method.subscription).map(({ handler }) => handler.consumer);
+    await this.internals.holds.start([...new Set(consumers)]);
   }
 }
 

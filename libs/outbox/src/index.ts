@@ -1,5 +1,6 @@
 export { CloudEventDeserializer } from './brokers/rabbitmq/consumer/cloud-event-deserializer.js';
-export type { ParkedGroup, ParkedMessage, ParkedMessageFilter } from './brokers/shared/parking/failed-message-store.js';
+export type { ParkedGroup, ParkedMessageFilter } from './brokers/shared/parking/failed-message-store.js';
+export type { ParkedMessage } from './brokers/shared/parking/parked-rows.js';
 export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/configuration/outbox-config.js';
 export type {
   Completion,
@@ -190,11 +191,9 @@ export {
   type InboxHealth,
   InboxHealthService,
 } from './operations/health/inbox-health.service.js';
-export {
-  ParkedMessageService,
-  type RedriveResult,
-} from './operations/parked-messages/parked-message.service.js';
+export { ParkedMessageService } from './operations/parked-messages/parked-message.service.js';
 export { ParkedMessageContext } from './operations/parked-messages/parked-message-context.js';
+export type { RedriveResult } from './operations/parked-messages/redrive-run.js';
 export type { LogPartition } from './operations/partitions/log-layout.js';
 export {
   type KeptPartition,

@@ -5,10 +5,8 @@ import Database from 'libsql';
 import { inboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type {
-  FailedMessageStore,
-  MessageFailure,
-} from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import type { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import type { MessageFailure } from '../../../libs/outbox/src/brokers/shared/parking/parked-rows.js';
 import type { RawMessage } from '../../../libs/outbox/src/formats/message.js';
 import { inboxDatabaseOf } from '../../../libs/outbox/src/operations/choose-inbox-database.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
@@ -46,6 +44,9 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
   });
   beforeEach(() => dataSource.query('delete from processed_events_failed'));
 
+  const remove = async (filter: Parameters<FailedMessageStore['keys']>[0]) =>
+    (await store.holds.discard((await store.keys(filter)).map(({ id }) => id))).count;
+
   it('are grouped and selected by cause', async () => {
     for (const error of ['no stock of sku-1', 'no stock of sku-22', 'timeout'])
       await store.park({ ...FAILURE, messageId: error, error }, MESSAGE);
@@ -55,10 +56,10 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
       { consumer: 'shipping', pattern: 'no stock of *', count: 2 },
       { pattern: 'timeout', count: 1 },
     ]);
-    expect(await store.remove({ cause: '000000000000' })).toBe(0);
-    expect(await store.remove({ cause: groups[0]?.cause, consumer: 'other' })).toBe(0);
-    expect(await store.remove({ cause: groups[0]?.cause, ids: ['0'] })).toBe(0);
-    expect(await store.remove({ cause: groups[0]?.cause })).toBe(2);
+    expect(await remove({ cause: '000000000000' })).toBe(0);
+    expect(await remove({ cause: groups[0]?.cause, consumer: 'other' })).toBe(0);
+    expect(await remove({ cause: groups[0]?.cause, ids: ['0'] })).toBe(0);
+    expect(await remove({ cause: groups[0]?.cause })).toBe(2);
     expect(await store.list({}, 10)).toMatchObject([{ error: 'timeout' }]);
   });
 
@@ -118,74 +119,9 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     const all = await store.list({}, 10);
     expect(all.map(({ messageId }) => messageId)).toEqual(['a', 'a', 'b']);
     expect((await store.list({ consumer: 'shipping' }, 1)).map(({ messageId }) => messageId)).toEqual(['a']);
-    expect(await store.remove({ consumer: 'shipping', ids: [all[1]?.id ?? ''] })).toBe(0);
-    expect(await store.remove({ ids: [all[0]?.id ?? '', all[1]?.id ?? ''] })).toBe(2);
-    expect(await store.remove({})).toBe(1);
-  });
-
-  describe('are compared with the newer events of their aggregates', () => {
-    const digestOf = (aggregate: string): string => aggregate.repeat(64);
-    const record = (consumer: string, id: string, aggregate: string, at = '2020-01-01T00:00:00.000Z', producer = '') =>
-      dataSource.query(`insert into processed_events (consumer_name, event_id, event_type, content_digest, aggregate_digest, processed_at)
-        values ('${consumer}', '${id}', 'order.placed', ${kind === 'sqlite' ? 'zeroblob(32)' : "sha256('')"}, '${digestOf(aggregate)}${producer}', '${at}')`);
-
-    /** Parks the event `a5` of aggregate `a`, and so on. */
-    async function parkAll(...ids: string[]): Promise<(id: string) => Promise<string | undefined>> {
-      for (const id of ids)
-        await store.park({ ...FAILURE, messageId: id, aggregateDigest: digestOf(id.charAt(0)) }, MESSAGE);
-      const find = store.newerEventFinder((await store.keys({})).map(({ id }) => id));
-      return (messageId) => {
-        const aggregate = digestOf(messageId.charAt(0));
-        const comparable = [`${aggregate} 1`, `${aggregate} 1#`, aggregate] as const;
-        return find(dataSource.manager, { consumer: 'shipping', messageId }, { aggregate, comparable });
-      };
-    }
-    beforeEach(() => dataSource.query('delete from processed_events'));
-
-    it('of the same consumer', async () => {
-      await record('shipping', 'a6', 'a');
-      await record('shipping', 'b4', 'b');
-      await record('inventory', 'c6', 'c');
-      const newerThan = await parkAll('a5', 'a7', 'b5', 'c5');
-      expect(await newerThan('a5')).toBe('a6');
-      for (const id of ['a7', 'b5', 'c5']) expect(await newerThan(id)).toBeUndefined();
-    });
-
-    it.each(['2020-01-01T00:00:00.000Z', '2999-01-01T00:00:00.000Z'])(
-      'of the same producer, processed at %s',
-      async (at) => {
-        const newerThan = await parkAll('a5', 'b5');
-        await record('shipping', 'a6', 'a', at, ' 1#');
-        await record('shipping', 'a7', 'a', at, ' 2');
-        await record('shipping', 'b6', 'b', at, ' 2');
-        expect([await newerThan('a5'), await newerThan('b5')]).toEqual(['a6', undefined]);
-      },
-    );
-
-    it('in one scan of the old records, and with those that are added during the redrive', async () => {
-      const newerThan = await parkAll('a5', 'b5', 'c5');
-      expect(await newerThan('a5')).toBeUndefined();
-      await record('shipping', 'b6', 'b', new Date().toISOString());
-      await record('shipping', 'c6', 'c');
-      expect(await newerThan('b5')).toBe('b6');
-      // Only a second scan could find this backdated record.
-      expect(await newerThan('c5')).toBeUndefined();
-    });
-
-    it('but not with the record of the running message, which may be rolled back', async () => {
-      const newerThan = await parkAll('a7', 'a5');
-      await record('shipping', 'a7', 'a', new Date().toISOString());
-      expect(await newerThan('a7')).toBeUndefined();
-      expect(await newerThan('a5')).toBe('a7');
-      await dataSource.query('delete from processed_events');
-      expect(await newerThan('a5')).toBeUndefined();
-    });
-
-    it('even if they were parked without a digest', async () => {
-      await record('shipping', 'a6', 'a');
-      await store.park({ ...FAILURE, messageId: 'a5' }, MESSAGE);
-      expect(await (await parkAll())('a5')).toBe('a6');
-    });
+    expect(await remove({ consumer: 'shipping', ids: [all[1]?.id ?? ''] })).toBe(0);
+    expect(await remove({ ids: [all[0]?.id ?? '', all[1]?.id ?? ''] })).toBe(2);
+    expect(await remove({})).toBe(1);
   });
 
   it('are pruned when they are old, unless they are parked', async () => {

@@ -66,6 +66,13 @@ export function peekMessage(raw: RawMessage): ReceivedEvent | undefined {
   }
 }
 
+const STAND_IN_BODY = Buffer.from('{}');
+
+/** Like `peekMessage`, for a message whose body is invalid or too large to parse. The payload is empty. */
+export function peekHeaders(raw: RawMessage): ReceivedEvent | undefined {
+  return peekMessage({ ...raw, body: STAND_IN_BODY });
+}
+
 function readEvent(raw: RawMessage): ReceivedEvent {
   const mediaType = mediaTypeOf(raw.contentType);
   const attributes = attributesOf(raw);

@@ -1,12 +1,18 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Controller, type ExecutionContext, type INestMicroservice, UseGuards } from '@nestjs/common';
 import { EventPattern, type MicroserviceOptions } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import Database from 'libsql';
 import {
   type HandlerAttempt,
   Inbox,
   InboxAttempt,
   type InboxConsumerOptions,
   InboxEnvelope,
+  InboxModule,
   type InboxModuleOptions,
   InboxTransaction,
   type OutgoingEvent,
@@ -42,13 +48,41 @@ export async function publish({ transport }: Pick<Queue, 'transport'>, ...steps:
   for (const step of steps) expect(await publishOne(transport, eventOf(step))).toEqual({ kind: 'delivered' });
 }
 
-export async function openLedger(): Promise<Ledger> {
+async function onPostgres() {
   const database = await createMigratedDatabase();
   onTestFinished(() => database.drop());
   await database.query('create table effects (id serial, step text)');
   return {
+    imports: (inbox: InboxModuleOptions) => inboxImports(database, { database, inbox }) ?? [],
+    read: (sql: string): Promise<{ step: string }[]> => database.query<{ step: string }>(sql),
+    insert: 'insert into effects (step) values ($1)',
+  };
+}
+
+async function onSqlite() {
+  const folder = await mkdtemp(join(tmpdir(), 'ledger-'));
+  const database = join(folder, 'inbox.sqlite');
+  const reader = new Database(database);
+  onTestFinished(() => {
+    reader.close();
+    return rm(folder, { recursive: true });
+  });
+  reader.exec('pragma journal_mode = wal; create table effects (id integer primary key, step text)');
+  return {
+    imports: (inbox: InboxModuleOptions) => [
+      TypeOrmModule.forRoot({ type: 'better-sqlite3', driver: Database, database, retryAttempts: 0 }),
+      InboxModule.forRoot({ migrate: 'auto', ...inbox }),
+    ],
+    read: async (sql: string) => reader.prepare(sql).all() as { step: string }[],
+    insert: 'insert into effects (step) values (?)',
+  };
+}
+
+export async function openLedger(kind?: 'SQLite'): Promise<Ledger> {
+  const database = await (kind === 'SQLite' ? onSqlite() : onPostgres());
+  return {
     async effects() {
-      return (await database.query<{ step: string }>('select step from effects order by id')).map(({ step }) => step);
+      return (await database.read('select step from effects order by id')).map(({ step }) => step);
     },
     async start(server, { work, guard, inbox, consumer } = {}) {
       @Controller()
@@ -63,12 +97,12 @@ export async function openLedger(): Promise<Ledger> {
         ): Promise<string> {
           const { step } = Object(payload);
           await work?.(step, attempt);
-          await manager.query('insert into effects (step) values ($1)', [step]);
+          await manager.query(database.insert, [step]);
           return step;
         }
       }
       const limits = { redeliveryBaseMs: 40, redeliveryCapMs: 100, retryAfterSeconds: 1, parkAfter: 1000 };
-      const imports = inboxImports(database, { database, inbox: { ...limits, ...inbox } }) ?? [];
+      const imports = database.imports({ ...limits, ...inbox });
       const module = await Test.createTestingModule({ imports, controllers: [Handlers] }).compile();
       const service = module.createNestMicroservice({ ...server, logger: false });
       onTestFinished(() => service.close());

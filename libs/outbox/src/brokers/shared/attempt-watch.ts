@@ -23,6 +23,7 @@ export class AttemptWatch {
   constructor(
     private readonly inbox: InboxServices,
     private readonly broker: Pick<BrokerMessage, 'closing' | 'revoked'> = {},
+    private readonly applyEvent: ApplyEvent = applyInTransaction,
   ) {}
 
   /** Forgets the earlier attempts. One that begins after the message was revoked tests for an outage, and has its own grace period. */
@@ -57,7 +58,7 @@ export class AttemptWatch {
   }
 
   readonly apply: ApplyEvent = (handler, event, call) =>
-    applyInTransaction(handler, event, async (input) => {
+    this.applyEvent(handler, event, async (input) => {
       this.throwIfRejected(handler);
       const result = await call(input);
       this.throwIfRejected(handler);

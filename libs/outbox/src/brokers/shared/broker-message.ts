@@ -7,6 +7,7 @@ import { describeError, logLine } from '../../core/support/log-text.js';
 import type { RawMessage } from '../../formats/message.js';
 import { readMessage } from '../../formats/read-message.js';
 import { readWithSource } from '../../formats/read-with-source.js';
+import type { AggregateQueues } from './aggregate-queues.js';
 import type { Routing } from './routing/routing.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
@@ -119,6 +120,7 @@ export interface GuardedServer {
   /** Whether a handler without the inbox has this pattern. */
   hasOtherHandler(pattern: unknown): boolean;
   readonly inboxes: ReadonlySet<InboxServices>;
+  readonly queues: AggregateQueues;
   /** The handler under whose name a message is parked or counted when no handler has its pattern. */
   firstHandler(): GuardedHandler;
   /** The guarded handlers that the server selects for this pattern or topic of a message. Without one, all of them. */

@@ -4,8 +4,9 @@ import { NonRetryableError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
 import { peekMessage } from '../../formats/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
-import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
+import type { FailedMessageStore } from './parking/failed-message-store.js';
 import { brokerServicesOf, contentId } from './parking/failed-messages.js';
+import type { FailedMessageKey } from './parking/parked-rows.js';
 import type { SharedCrashState } from './shared-crash-state.js';
 
 /** Crashes after which a message is parked. Another message may cause the first; the message then runs alone. */

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
-import type { ApplyEvent } from '../../core/inbox/apply-event.js';
+import { type ApplyEvent, applyUnlessHeld } from '../../core/inbox/apply-event.js';
 import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
@@ -13,7 +13,8 @@ import { waitForAny } from '../../core/support/linked-signal.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
-import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
+import { isEncodedPacket, peekHeaders, peekMessage } from '../../formats/read-message.js';
+import type { AggregateQueues, Place } from './aggregate-queues.js';
 import { AttemptWatch } from './attempt-watch.js';
 import {
   type BrokerMessage,
@@ -81,7 +82,7 @@ export class RetryLoop implements Sender {
   ) {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalsWith(broker.revoked ?? broker.closing);
-    this.attempts = new AttemptWatch(this.inbox, broker);
+    this.attempts = new AttemptWatch(this.inbox, broker, applyUnlessHeld);
     this.others = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
@@ -132,6 +133,8 @@ export class RetryLoop implements Sender {
   /** Parks the message for each handler without calling it. @param event what is known of it, for the parked row. */
   park(refusal: InboxRefusedError, event?: ReceivedEvent): Promise<void> {
     this.refusal = refusal;
+    // The message can hold its aggregate, so it must be parked after the earlier events and before the later ones.
+    if (this.broker.canWait) this.joinQueue(event ?? peekHeaders(this.broker.raw()));
     return this.run(undefined, async () => {
       for (const message of this.messages) if (!message.hasReachedInbox) message.reject(refusal, event);
     });
@@ -174,10 +177,13 @@ export class RetryLoop implements Sender {
   async fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined> {
     const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
-    if (broker.redelivers)
-      return failures.decide(shutdown.excuse(this.attempts.attribute(failure), broker.closing), broker.raw(), true);
+    const withGlobals = this.messages.some((message) => message.hasMetGlobalEnhancers);
+    if (broker.redelivers) {
+      const excused = shutdown.excuse(this.attempts.attribute(failure), broker.closing);
+      return failures.decide(excused, broker.raw(), true, withGlobals);
+    }
     // A message that can be neither parked nor redelivered is lost, which decide() logs.
-    return failures.decide(failure, broker.raw(), false).catch(() => undefined);
+    return failures.decide(failure, broker.raw(), false, withGlobals).catch(() => undefined);
   }
 
   private get retries(): readonly Retry[] {
@@ -355,81 +361,13 @@ function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
   const mayBeOrdered =
     Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT) || name === 'event') ||
     raw.body.includes(SEQUENCE_HINT);
-  return mayBeOrdered ? peekMessage(raw) : undefined;
+  return mayBeOrdered ? (peekMessage(raw) ?? peekHeaders(raw)) : undefined;
 }
 
-function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknown): never {
+export function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknown): never {
   const cause = stoppedBy ?? otherCause;
   throw new DeliveryError(
     `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'. To discard a message, return early from the handler instead.`,
     cause,
   );
-}
-
-export interface Place {
-  /** Asks to run. Returns undefined if the message may run now, and otherwise a promise that resolves when it may. */
-  takeTurn(): Promise<void> | undefined;
-  /** Ends the turn until a retry. Only an older event can run meanwhile. */
-  pause(): void;
-  leave(): void;
-}
-
-interface Entry {
-  readonly sequence: bigint | undefined;
-  start?: (() => void) | undefined;
-}
-
-interface Queue {
-  /** By arrival, except that an event passes those with a higher sequence that are directly before it. */
-  readonly entries: Entry[];
-  running?: Entry | undefined;
-}
-
-/** Runs the messages of each aggregate one at a time, in order. It does not wait for missing numbers. */
-export class AggregateQueues {
-  private readonly queues = new Map<string, Queue>();
-  private line: string | undefined;
-
-  /** Messages with a source wait for a slot under one consumer's name, because their order is known only after they are read. */
-  sharedLine(consumer: string): string {
-    this.line ??= consumer;
-    return this.line;
-  }
-
-  join({ aggregate, sequence }: { readonly aggregate: string; readonly sequence: bigint | undefined }): Place {
-    const queue = this.queues.get(aggregate) ?? { entries: [] };
-    this.queues.set(aggregate, queue);
-    const { entries } = queue;
-    const entry: Entry = { sequence };
-    const staysAhead = (other: Entry): boolean =>
-      sequence === undefined || other.sequence === undefined || other.sequence <= sequence;
-    entries.splice(entries.findLastIndex(staysAhead) + 1, 0, entry);
-    const pause = (): void => {
-      if (queue.running === entry) queue.running = undefined;
-      startNext(queue);
-    };
-    return {
-      takeTurn() {
-        const turn = new Promise<void>((resolve) => {
-          entry.start = resolve;
-        });
-        startNext(queue);
-        return queue.running === entry ? undefined : turn;
-      },
-      pause,
-      leave: () => {
-        entries.splice(entries.indexOf(entry), 1);
-        if (entries.length === 0) this.queues.delete(aggregate);
-        pause();
-      },
-    };
-  }
-}
-
-function startNext(queue: Queue): void {
-  const [first] = queue.entries;
-  if (queue.running !== undefined || first?.start === undefined) return;
-  queue.running = first;
-  first.start();
-  first.start = undefined;
 }

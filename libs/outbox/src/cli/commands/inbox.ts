@@ -1,9 +1,6 @@
 import type { INestApplicationContext } from '@nestjs/common';
-import type {
-  ParkedKey,
-  ParkedMessage,
-  ParkedMessageFilter,
-} from '../../brokers/shared/parking/failed-message-store.js';
+import type { ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
+import type { ParkedKey, ParkedMessage } from '../../brokers/shared/parking/parked-rows.js';
 import { outboxToken } from '../../core/config/tokens.js';
 import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
@@ -72,13 +69,13 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
 
 async function discard(call: Invocation<InboxChange>): Promise<CommandResult> {
   const { session, options, terminal } = call;
-  const { filter, messages } = await selectForChange(call);
+  const { messages } = await selectForChange(call, 'discard');
   const { failed, audit } = await session.inboxDatabase();
   const summary = `Discard ${pluralize(messages.length, 'parked message')}: they will never be processed.`;
   return runConfirmed({ summary, data: { selected: messages.length } }, options, terminal, async () => {
     const discarded = await audit.record(
       { ...changeOf(options), action: 'discard', messages },
-      () => failed.remove(filter),
+      async () => (await failed.holds.discard(messages.map(({ id }) => id))).count,
       (text) => terminal.log(text),
     );
     return { data: { discarded }, text: `${pluralize(discarded, 'parked message')} discarded.` };
@@ -86,14 +83,17 @@ async function discard(call: Invocation<InboxChange>): Promise<CommandResult> {
 }
 
 /** @throws UsageError without a filter or --all; Failure if nothing matches. */
-async function selectForChange({ session, options, args }: Invocation<InboxChange>): Promise<{
+async function selectForChange(
+  { session, options, args }: Invocation<InboxChange>,
+  action?: 'discard',
+): Promise<{
   readonly filter: ParkedMessageFilter;
   readonly messages: readonly ParkedKey[];
 }> {
   const given = filterOf(PARKED_FILTER, options, args);
   requireSelection(given, options.all);
   const { failed } = await session.inbox();
-  const messages = await failed.keys(given);
+  const messages = await failed.keys(given, action);
   if (messages.length === 0) throw new Failure('no parked message matches. Nothing was changed.');
   // Select by id, so that messages parked during the prompt are not changed.
   return { filter: { ids: messages.map(({ id }) => id) }, messages };

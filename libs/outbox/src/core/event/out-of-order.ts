@@ -1,3 +1,4 @@
+import { InboxUnavailableError, NonRetryableError } from '../support/errors.js';
 import type { ReceivedEvent } from './envelope.js';
 
 /**
@@ -6,11 +7,31 @@ import type { ReceivedEvent } from './envelope.js';
  */
 export const OUT_OF_ORDER_HEADER = 'allow-out-of-order';
 
-/** Ends the error of a delivered event that is itself certainly stale. Its dead letter then blocks no later event. */
+/** The `reason` in a receiver's response to a stale event, and the `code` of the outcome. */
+export const STALE_EVENT = 'STALE_EVENT';
+
+/** Ends the error of a delivered event that is itself certainly stale. */
 export const STALE_STEP = 'Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
 
-/** The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. */
+/**
+ * The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. Keep the
+ * wording: it is the only sign of staleness between a sender and a receiver of which one does not know `reason`.
+ */
 export const STALE_PROBLEM = `the event is stale. ${STALE_STEP}`;
+
+/** The delivered event is itself certainly stale, so its dead letter blocks no later event. Applications see a NonRetryableError. */
+export class StaleEventError extends NonRetryableError {
+  override readonly name = 'NonRetryableError';
+
+  constructor(message: string) {
+    super(`${message} ${STALE_STEP}`, { problems: [STALE_PROBLEM] });
+  }
+}
+
+/** What a response adds to the code and the message of an error. */
+export function staleReasonOf(error: unknown): { readonly reason?: typeof STALE_EVENT } {
+  return error instanceof StaleEventError ? { reason: STALE_EVENT } : {};
+}
 
 export function allowsOutOfOrder({
   id,
@@ -21,4 +42,11 @@ export function allowsOutOfOrder({
 
 export function allowedOutOfOrder(event: ReceivedEvent): ReceivedEvent {
   return { ...event, headers: { ...event.headers, [OUT_OF_ORDER_HEADER]: event.id } };
+}
+
+/** The event must not run, because of the order of its aggregate. That is not a failure, and applications never see it. */
+export class HeldEventError extends InboxUnavailableError {
+  constructor(reason = 'an earlier message of its aggregate is parked.') {
+    super(reason, 0);
+  }
 }

@@ -13,8 +13,8 @@ import { trackInstance } from '../event/values-to-mask.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
+import { orderedDigestOf } from './hold-rules.js';
 import { type InboxResult } from './inbox-message.js';
-import { orderDigests } from './order-digests.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
 export interface HandlerInput {
@@ -34,17 +34,24 @@ export type ApplyEvent = (
 ) => Promise<InboxResult<unknown>>;
 
 /** The default: the record and the handler's writes commit together. */
-export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => {
-  const { inbox, consumer, keepResult, onStale } = handler;
-  // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
-  const work = async (manager: EntityManager): Promise<unknown> =>
-    call({ manager, instance: await instanceFor(handler, event), envelope: event });
-  const aggregateDigest = orderDigests(handler, event)?.own;
-  return inbox.service.process({ consumer, event, keepResult, onStale, aggregateDigest, isDelivery: true }, work, {
-    signal,
-    method: handler,
-  });
-};
+export const applyInTransaction: ApplyEvent = inTransaction(() => undefined);
+
+/** For a broker's event. @throws HeldEventError for a new event whose aggregate is held by a parked message. */
+export const applyUnlessHeld: ApplyEvent = inTransaction(orderedDigestOf);
+
+function inTransaction(heldAggregateOf: typeof orderedDigestOf): ApplyEvent {
+  return (handler, event, call, signal) => {
+    const { inbox, consumer, keepResult, onStale } = handler;
+    // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
+    const work = async (manager: EntityManager): Promise<unknown> =>
+      call({ manager, instance: await instanceFor(handler, event), envelope: event });
+    const heldAggregate = heldAggregateOf(handler, event);
+    return inbox.service.process({ consumer, event, keepResult, onStale, heldAggregate, isDelivery: true }, work, {
+      signal,
+      method: handler,
+    });
+  };
+}
 
 /** Records nothing and takes no connection, so a repeated delivery calls the handler again. */
 export const applyWithoutTransaction: ApplyEvent = (handler, event, call) => {

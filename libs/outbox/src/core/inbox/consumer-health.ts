@@ -35,6 +35,8 @@ interface Refusal {
 
 /** Collects what keeps the consumers of this process from making progress. */
 export class ConsumerHealth {
+  /** One line for each aggregate that a parked message holds, as last read. */
+  heldAggregates: readonly string[] = [];
   private readonly logger = new Logger('Inbox');
   private readonly servers: { readonly name: string; readonly read: () => ServerState }[] = [];
   private readonly outages = new Map<string, Outage>();
@@ -133,7 +135,7 @@ export class ConsumerHealth {
     ];
   }
 
-  /** Consumers whose last event met a database outage, lost commits, and blocked consumers. */
+  /** Consumers whose last event met a database outage, lost commits, blocked consumers and held aggregates. */
   get warnings(): readonly Finding[] {
     const refusals = [...withoutExpired(this.refusals)].map(([consumer, { reason }]) =>
       describeOutage(consumer, reason),
@@ -144,7 +146,7 @@ export class ConsumerHealth {
         ({ consumer, eventId }) =>
           `consumer "${consumer}" acknowledged event ${eventId}, but its commit failed. Redrive the parked message`,
       );
-    const blocks = [...this.blocks].map(({ reason }) => reason);
+    const blocks = [...[...this.blocks].map(({ reason }) => reason), ...this.heldAggregates];
     return [...findings('database', refusals), ...findings('lost commit', losses), ...findings('blocked', blocks)];
   }
 

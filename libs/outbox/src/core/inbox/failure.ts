@@ -3,6 +3,7 @@ import { hasErrorCode } from '../database/sql-state.js';
 import type { EventClass, EventDefinition } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { isObject } from '../event/json.js';
+import { HeldEventError } from '../event/out-of-order.js';
 import { maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
 import type { FieldPath } from '../event/sensitive-marks.js';
 import { instantiate } from '../event/validation/instantiate.js';
@@ -19,11 +20,19 @@ import { withoutUrlPaths } from '../support/url-paths.js';
 /** Why a handler did not process a message. */
 export interface HandlerFailure {
   readonly error: unknown;
-  readonly handler: { readonly consumer: string; readonly where: string } & WithClasses;
+  readonly handler: FailedHandler;
   /** Undefined if the message could not be read. */
   readonly event: ReceivedEvent | undefined;
   /** Whether the handler threw the error, and not the inbox. */
   readonly isFromHandler?: boolean;
+}
+
+/** The part of a GuardedHandler that the treatment of a failure needs. */
+interface FailedHandler extends WithClasses {
+  readonly consumer: string;
+  readonly where: string;
+  readonly ordered?: boolean | undefined;
+  readonly source?: unknown;
 }
 
 /** When and why a handler gets a broker message again. */
@@ -55,7 +64,7 @@ export function logFailure({ error, handler, event }: HandlerFailure, { events =
     };
     const status = isHttp ? error.status : undefined;
     logger.warn(logLine('message refused', { ...fields, status, reason: mask(error.message), ...details }));
-  } else if (error instanceof InboxUnavailableError) {
+  } else if (error instanceof InboxUnavailableError && !(error instanceof HeldEventError)) {
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
     logger.warn(logLine('message deferred', { ...fields, reason: mask(reason) }));
   }

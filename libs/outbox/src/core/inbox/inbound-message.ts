@@ -112,6 +112,8 @@ export class InboundMessage {
   isJoined = false;
   /** False once an outer interceptor, such as a timeout, no longer waits for the handler. */
   isAwaited = true;
+  /** Whether the application's global guards and interceptors apply to its handler. Known only for a broker's message. */
+  hasMetGlobalEnhancers = false;
 
   /** Those of the latest attempt. */
   private methodCalls: MethodCalls | undefined;

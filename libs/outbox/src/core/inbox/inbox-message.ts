@@ -30,7 +30,7 @@ export interface InboxMessage {
   /** @internal The sender has delivered this very event. An event that a handler passes to `process()` may be another one. */
   readonly isDelivery?: true;
   /** @internal See `ProcessedEntry`. */
-  readonly aggregateDigest?: string | undefined;
+  readonly heldAggregate?: string | undefined;
 }
 
 /** The outcome of `process()`: `processed` if this call ran the handler, or `duplicate` if an earlier call did. */
@@ -50,7 +50,7 @@ const MAX_PENDING_CHARACTERS = 16_384;
  *
  * @throws InboxRefusedError (400)
  */
-export function toProcessedEntry({ consumer, event, aggregateDigest }: InboxMessage): ProcessedEntry {
+export function toProcessedEntry({ consumer, event, heldAggregate }: InboxMessage): ProcessedEntry {
   requireText('consumer', consumer, MAX_CONSUMER_CHARACTERS);
   requireText('event id', event.id, MAX_ID_CHARACTERS);
   if (isPlaceholderId(event.id)) {
@@ -63,7 +63,7 @@ export function toProcessedEntry({ consumer, event, aggregateDigest }: InboxMess
   const { id: eventId, type } = event;
   const former = 'formerStableContent' in event ? event.formerStableContent : undefined;
   const formerDigest = former === undefined ? undefined : contentDigest({ type, payload: former });
-  return { consumer, eventId, eventType: type, contentDigest: contentDigest(event), formerDigest, aggregateDigest };
+  return { consumer, eventId, eventType: type, contentDigest: contentDigest(event), formerDigest, heldAggregate };
 }
 
 /** Stands in a stored event for a `stableContent` that is part of its payload. */

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { isCanceled, isInaccessible } from '../database/sql-state.js';
+import { HeldEventError } from '../event/out-of-order.js';
 import { toPayloadJson } from '../event/payload-json.js';
 import {
   checkErasure,
@@ -248,6 +249,7 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const recorded = await this.recording(manager, message, record);
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
+    if (recorded.isHeld) throw new HeldEventError();
     const position = positionToCheck(message);
     if (position !== undefined && (await this.staleEvents.skips(manager, message, position))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { keepsOrder, type ReceivedEvent } from '../event/envelope.js';
-import { allowsOutOfOrder, STALE_STEP } from '../event/out-of-order.js';
+import { allowsOutOfOrder, StaleEventError } from '../event/out-of-order.js';
 import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -62,14 +62,10 @@ export class StaleEvents {
       return true;
     }
     if (isAllowed) return false;
-    const step =
-      age === 'older' && isDelivery
-        ? STALE_STEP
-        : 'Reconcile it, then discard it or redrive it with --allow-out-of-order.';
-    throw new NonRetryableError(
-      `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. ${step}`,
-      { problems: [`the event ${PARKING_REASONS[age]}. ${step}`] },
-    );
+    const finding = `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}.`;
+    if (age === 'older' && isDelivery) throw new StaleEventError(finding);
+    const step = 'Reconcile it, then discard it or redrive it with --allow-out-of-order.';
+    throw new NonRetryableError(`${finding} ${step}`, { problems: [`the event ${PARKING_REASONS[age]}. ${step}`] });
   }
 }
 

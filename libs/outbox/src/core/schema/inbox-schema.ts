@@ -8,6 +8,7 @@ import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-event
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';
 import { aggregateDigests } from './migrations/inbox-0003-aggregate-digests.js';
 import { privateTables } from './migrations/inbox-0004-private-tables.js';
+import { holds } from './migrations/inbox-0005-holds.js';
 import { componentSql, type OutboxSchemaOptions, type SchemaSqlOptions } from './outbox-schema.js';
 import { componentMigrations, type MigrationClass, outboxMigrations } from './typeorm-migrations.js';
 
@@ -75,12 +76,19 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEvents(names), appliedSequences(names, 'postgres'), aggregateDigests(names), privateTables(names)],
+    steps: [
+      processedEvents(names),
+      appliedSequences(names, 'postgres'),
+      aggregateDigests(names),
+      privateTables(names),
+      holds(names, 'postgres'),
+    ],
     markers: [
       { table: names.processed, column: 'content_digest' },
       { table: names.sequence, column: 'sequence' },
       { table: names.processed, column: 'aggregate_digest' },
       { table: names.processed, column: 'result', isUnsampled: true },
+      { table: names.failed, column: 'hold' },
     ],
     waiting: [parkedMessages(names, names.schema)],
     positions: names.sequence,
@@ -95,7 +103,12 @@ function sqliteInboxComponent(names: InboxNames): SchemaComponent {
     dialect: sqliteDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEventsOnSqlite(names), appliedSequences(names, 'sqlite'), aggregateDigests(names)],
+    steps: [
+      processedEventsOnSqlite(names),
+      appliedSequences(names, 'sqlite'),
+      aggregateDigests(names),
+      holds(names, 'sqlite'),
+    ],
     waiting: [parkedMessages(names)],
   };
 }

@@ -11,6 +11,7 @@ import {
   trace,
 } from '@opentelemetry/api';
 import type { EventHeaders } from '../event/envelope.js';
+import { HeldEventError } from '../event/out-of-order.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { monotonicMs, wallClockMs } from '../support/timing.js';
 import {
@@ -28,7 +29,7 @@ import {
   traceHeadersOf,
 } from './instrumentation.js';
 
-const OUTCOMES = ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'] as const;
+const OUTCOMES = ['processed', 'duplicate', 'held', 'conflict', 'refused', 'unavailable', 'failed'] as const;
 type InboxOutcome = (typeof OUTCOMES)[number];
 
 /** The metrics and spans of one inbox. Create it after the application has set up the OpenTelemetry SDK. */
@@ -95,7 +96,8 @@ export class InboxTelemetry {
       finish(result.outcome);
       return result;
     } catch (error) {
-      finish(outcomeOf(error), errorTypeOf(error));
+      if (error instanceof HeldEventError) finish('held');
+      else finish(outcomeOf(error), errorTypeOf(error));
       throw error;
     }
   }

@@ -1,4 +1,4 @@
-import type { FailedMessageKey } from '../../brokers/shared/parking/failed-message-store.js';
+import type { FailedMessageKey } from '../../brokers/shared/parking/parked-rows.js';
 import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { InboxNames } from '../../core/database/table-names.js';
@@ -8,7 +8,7 @@ import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql
 import { checkRange, type Operation, type OperationRange } from './operation-log.service.js';
 
 interface InboxChange extends Partial<ManualChange> {
-  readonly action: 'redrive' | 'discard';
+  readonly action: 'redrive' | 'discard' | 'release';
   readonly messages: readonly FailedMessageKey[];
   readonly allowOutOfOrder?: boolean;
 }
@@ -18,7 +18,7 @@ type Warn = (text: string) => void;
 /** The SQLSTATEs undefined_table and insufficient_privilege. */
 const UNAVAILABLE: ReadonlySet<string | undefined> = new Set(['42P01', '42501']);
 
-/** Redrives and discards of parked messages. A missing table or grant causes a warning and blocks nothing. */
+/** Redrives, discards and releases of parked messages. A missing table or grant causes a warning and blocks nothing. */
 export class InboxAuditLog {
   constructor(
     private readonly client: SqlClient,

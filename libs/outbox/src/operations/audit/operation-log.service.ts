@@ -32,7 +32,8 @@ export interface Operation {
     | 'erase'
     | 'inbox-erase'
     | 'inbox-redrive'
-    | 'inbox-discard';
+    | 'inbox-discard'
+    | 'inbox-release';
   readonly reason: string;
   /** The filter or destination of the request. */
   readonly details: Readonly<Record<string, unknown>>;

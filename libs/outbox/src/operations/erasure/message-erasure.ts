@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { toRawMessage } from '../../brokers/shared/parking/failed-message-store.js';
+import { toRawMessage } from '../../brokers/shared/parking/parked-rows.js';
 import { rowsOf, type SqlRow, withQuestionMarks } from '../../core/database/sql.js';
 import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';

@@ -231,15 +231,18 @@ export function readInboxBacklogOnSqliteSql(names: InboxNames): string {
 }
 
 function perConsumer({ processed, failed }: InboxNames, since: string): string {
-  return `select consumer_name, sum(processed) as processed, sum(failing) as failing, sum(parked) as parked from (
-  select consumer_name, count(*) as processed, 0 as failing, 0 as parked
+  return `select consumer_name, sum(processed) as processed, sum(failing) as failing, sum(parked) as parked, sum(waiting) as waiting from (
+  select consumer_name, count(*) as processed, 0 as failing, 0 as parked, 0 as waiting
   from ${processed} where processed_at >= ${since} group by consumer_name
   union all
-  select consumer_name, 0, count(*) filter (where parked_at is null), count(parked_at)
+  select consumer_name, 0, count(*) filter (where parked_at is null), count(parked_at), 0
   from ${failed} f
   where parked_at is not null
     or (select 1 from ${processed} p where p.consumer_name = f.consumer_name and p.event_id = f.message_id) is null
   group by consumer_name
+  union all
+  select consumer_name, 0, 0, 0, count(*) filter (where hold = 'waits') - case when min(id) = min(id) filter (where hold = 'waits') then 1 else 0 end
+  from ${failed} where hold is not null group by consumer_name, aggregate_digest
 ) figures
 group by consumer_name order by consumer_name`;
 }

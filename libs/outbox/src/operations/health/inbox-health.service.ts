@@ -11,8 +11,8 @@ const FIVE_MINUTES_MS = 300_000;
 export interface InboxHealth {
   /**
    * `down` when a server is not receiving, a broker consumer's database has failed again on a retry, or a handler has
-   * stalled. `degraded` when the last event of any consumer, such as an HTTP route, met a database outage, or while an
-   * event that a route acknowledged before a failed commit waits for a redrive. A RabbitMQ consumer whose prefetch is
+   * stalled. `degraded` when the last event of any consumer, such as an HTTP route, met a database outage, while a
+   * parked message holds its aggregate, or while an event that a route acknowledged before a failed commit waits for a redrive. A RabbitMQ consumer whose prefetch is
    * full of waiting events is `degraded`, and `down` after `stalledAfterMs`.
    */
   readonly status: 'up' | 'degraded' | 'down';
@@ -51,6 +51,8 @@ export interface ConsumerBacklog {
   readonly failing: number;
   /** Messages parked for an operator. */
   readonly parked: number;
+  /** Messages that have not failed, and wait behind a parked message of their aggregate. */
+  readonly waiting: number;
 }
 
 /** Reports the throughput, failures and parked messages of each consumer. */
@@ -88,6 +90,7 @@ async function readFigures(client: SqlClient, sql: string, window: unknown): Pro
     consumer: String(row.consumer_name),
     processed: Number(row.processed),
     failing: Number(row.failing),
-    parked: Number(row.parked),
+    parked: Number(row.parked) - Number(row.waiting),
+    waiting: Number(row.waiting),
   }));
 }

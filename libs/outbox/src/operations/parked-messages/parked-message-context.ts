@@ -31,6 +31,8 @@ function rmqMethods(parked: RawMessage & { readonly eventType?: string }, reject
   const pattern = parked.eventType ?? message.fields.routingKey;
   const args = [message, channel, pattern];
   return {
+    // golevelup passes the message itself.
+    ...message,
     getArgs: () => args,
     getArgByIndex: (index: number) => args[index],
     getMessage: () => message,

@@ -1,5 +1,5 @@
+import { setImmediate } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
-import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
@@ -8,7 +8,7 @@ import { type AmqpMessage, headerTexts, toRawMessage } from '../../../formats/me
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
 import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
-import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
+import { RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from '../../shared/routing/routing.js';
 import type { Channel } from './inbox-channel.js';
 import { handlersOfOversized, type Packet, patternText, type SelectingServer } from './oversized-message.js';
@@ -22,6 +22,7 @@ interface RabbitmqServer extends SubscribingServer, SelectingServer {
   readonly options: SubscribingServer['options'] & { readonly wildcards?: boolean };
   readonly noAck?: boolean;
   readonly maxMessageSize?: number;
+  handleMessage(message: AmqpMessage | null, channel: Channel): Promise<unknown>;
   handleEvent(pattern: string, packet: Packet, context: RabbitmqContext): Promise<unknown>;
   getHandlers(): ReadonlyMap<unknown, unknown>;
   matchRmqPattern?(pattern: string, routingKey: string): boolean;
@@ -79,7 +80,7 @@ function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void
     const { headers, source } = toRawMessage(context.getMessage());
     // Nest's check of the routing key bars an ordinary handler of `unreadable`, which also gets types without a handler.
     const type = (isBarred && declaredType(headers, packet.data)) || pattern;
-    if (type === UNREADABLE || server.getHandlerByPattern(type)) return park(guarded.firstHandler(), context);
+    if (type === UNREADABLE || server.getHandlerByPattern(type)) return park(guarded, context);
     guarded.countSkip(type, source);
     return isBarred ? handleEvent(type, packet, context) : handleEvent(...args);
   });
@@ -100,9 +101,20 @@ function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
   }
 
   if (typeof server.skipOversizedMessage === 'function') {
+    // Examining such a message takes time, in which it must neither pass the earlier messages nor be passed.
+    let examining: Promise<unknown> | undefined;
+    wrapRequiredMethod(server, 'handleMessage', (handleMessage) => {
+      const inTurn: typeof handleMessage = (...args) =>
+        examining?.then(() => inTurn(...args)) ?? handleMessage(...args);
+      return inTurn;
+    });
     wrapRequiredMethod(server, 'skipOversizedMessage', (skip) => async (...args) => {
       const [message, channel] = args;
-      const handlers = await handlersOfOversized(server, guarded, message);
+      const examined = setImmediate().then(() => handlersOfOversized(server, guarded, message));
+      examining = Promise.allSettled([examined]).then(() => {
+        examining = undefined;
+      });
+      const handlers = await examined;
       if (handlers.length === 0) return skip(...args);
       const broker = new RabbitmqMessage({ getMessage: () => message, getChannelRef: () => channel });
       const reason = `the message has ${message.content.length} bytes, but Nest's "maxMessageSize" is ${server.maxMessageSize}.`;
@@ -146,9 +158,9 @@ async function deserialize(
   return { pattern: fallbackPattern(server, declaredType(headerTexts(properties.headers), value)), data: value };
 }
 
-function park(handler: GuardedHandler, context: RabbitmqContext): Promise<void> {
+function park(guarded: GuardedServer, context: RabbitmqContext): Promise<void> {
   const error = new InboxRefusedError('the message has no event type, so no handler can be chosen.', 400);
-  return new RetryLoop(new RabbitmqMessage(context), [handler], new AggregateQueues()).park(error);
+  return new RetryLoop(new RabbitmqMessage(context), [guarded.firstHandler()], guarded.queues).park(error);
 }
 
 /** Whether the pattern has a handler or comes from a Nest client. Any body can have `pattern`, so check `data`. */

@@ -6,8 +6,9 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { DeliveryError } from '../../../core/support/errors.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
+import { AggregateQueues } from '../../shared/aggregate-queues.js';
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
-import { AggregateQueues, type NoteSkip, RetryLoop } from '../../shared/retry-loop.js';
+import { type NoteSkip, RetryLoop } from '../../shared/retry-loop.js';
 import { SkippedTypes } from '../../shared/routing/skipped-types.js';
 import type { InboxChannel } from '../consumer/inbox-channel.js';
 import { connectionsOf } from './subscriber-settings.js';

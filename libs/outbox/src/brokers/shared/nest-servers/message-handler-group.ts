@@ -24,9 +24,10 @@ import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
 import { withExactNumbers } from '../../../formats/message.js';
+import type { AggregateQueues } from '../aggregate-queues.js';
 import { AttemptWatch } from '../attempt-watch.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from '../broker-message.js';
-import { type AggregateQueues, type NoteSkip, RetryLoop } from '../retry-loop.js';
+import { type NoteSkip, RetryLoop } from '../retry-loop.js';
 
 /** A handler with its guards, interceptors and filters. Nest links the event handlers of one pattern through `next`. */
 export type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { next?: unknown };

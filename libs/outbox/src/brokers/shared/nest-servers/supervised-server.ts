@@ -14,8 +14,8 @@ import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { AggregateQueues } from '../aggregate-queues.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
-import { AggregateQueues } from '../retry-loop.js';
 import { joinHandlers, type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
 import { SkippedTypes } from '../routing/skipped-types.js';
@@ -102,10 +102,10 @@ class SupervisedServer implements RoutedServer {
   subscriptions: Registration[] = [];
   routing: Routing | undefined;
   readonly routesByType: boolean;
+  readonly queues = new AggregateQueues();
   private readonly patterns = new Set<unknown>();
   private readonly eventPatterns = new Set<unknown>();
   private readonly inboxes = new Set<InboxServices>();
-  private readonly queues = new AggregateQueues();
   private readonly healthChecks = new Map<string, () => ServerState>();
   private readonly check: RoutingCheck;
   private readonly skipped = new SkippedTypes();
@@ -231,6 +231,7 @@ class SupervisedServer implements RoutedServer {
           (one) => one.pattern === pattern && one.members.some(({ methods }) => methods.length === 0),
         ),
       inboxes: this.inboxes,
+      queues: this.queues,
       firstHandler: () => this.handlers.require(first),
       handlersFor: (name) => this.handlersFor(name),
       countSkip: (type, source) => {

@@ -3,7 +3,8 @@ import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { runDetached } from '../../../core/support/background.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
-import type { FailedMessageKey, FailedMessageStore } from './failed-message-store.js';
+import type { FailedMessageStore } from './failed-message-store.js';
+import type { FailedMessageKey } from './parked-rows.js';
 
 const RETRY_MS = 1000;
 const CHECK_MS = 2000;

@@ -1,4 +1,6 @@
+import { type Dialect, POSTGRES } from '../../../core/database/dialect.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
+import { firstHeld, followersOf, isBehind } from './holds.sql.js';
 
 /** Counts a failure. $1 consumer, $2 message id, $3 event type or null, $4 error, $5 aggregate digest or null. One row, `attempts`. Locks that row. */
 export function countFailureSql({ failed }: InboxNames): string {
@@ -33,124 +35,79 @@ export function readFailureCountSql({ failed }: InboxNames): string {
 
 /** Deletes the failure count of an unparked message: $1 consumer, $2 message id. Locks and returns that row. */
 export function forgetFailureSql({ failed }: InboxNames): string {
-  return `with removed as (
-  delete from ${failed} where consumer_name = $1 and message_id = $2 and parked_at is null returning 1 as removed
-)
-select removed from removed`;
-}
-
-export function forgetFailureOnSqliteSql({ failed }: InboxNames): string {
-  return `delete from ${failed} where consumer_name = ? and message_id = ? and parked_at is null returning 1 as removed`;
+  return `delete from ${failed} where consumer_name = $1 and message_id = $2 and parked_at is null returning id`;
 }
 
 /** Locks and deletes the row of a message, parked or not: $1 consumer, $2 message id. Uses the unique index. */
 export function removeMessageSql({ failed }: InboxNames): string {
-  return `with removed as (delete from ${failed} where consumer_name = $1 and message_id = $2 returning 1 as removed)
-select removed from removed`;
+  return `delete from ${failed} where consumer_name = $1 and message_id = $2 returning id`;
 }
-
-const PARKED_COLUMNS =
-  'id, consumer_name, message_id, event_type, attempts, last_error, parked_at, source, content_type, headers, body';
-const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $1) and ($2::bigint[] is null or id = any ($2::bigint[]))`;
-
-/** `PARKED` for SQLite: ?1 the consumer or null, ?2 the ids as a JSON list, or null. */
-const PARKED_ON_SQLITE =
-  'parked_at is not null and (?1 is null or consumer_name = ?1) and (?2 is null or id in (select value from json_each(?2)))';
 
 /**
- * Parks a message. $1 to $5 as above, $6 source, $7 content type, $8 headers as JSON, $9 body. Locks that row. Returns no
- * row when another body is parked under the id.
+ * Parks a message. $1 to $5 as above, $6 source, $7 content type, $8 headers as JSON, $9 body, $10 its `hold`, which a message
+ * that is already parked keeps. Locks that row. Returns no row when another body is parked under the id.
  */
-export function parkMessageSql(names: InboxNames): string {
-  return parking(names, 'clock_timestamp()');
-}
-
-export function parkMessageOnSqliteSql(names: InboxNames): string {
-  return parking(names, "strftime('%Y-%m-%dT%H:%M:%fZ', 'now')");
-}
-
-function parking({ failed }: InboxNames, now: string): string {
+export function parkMessageSql({ failed }: InboxNames, on: Dialect = POSTGRES): string {
   return `insert into ${failed} as f
-  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, parked_at)
-values ($1, $2, $3, $4, $5, $6, $7, $8, $9, ${now})
+  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, hold, parked_at)
+values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, ${on.now})
 on conflict (consumer_name, message_id) do update
 set last_error = excluded.last_error, failed_at = excluded.failed_at, source = excluded.source,
   content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at,
-  aggregate_digest = coalesce(excluded.aggregate_digest, f.aggregate_digest)
+  aggregate_digest = coalesce(excluded.aggregate_digest, f.aggregate_digest),
+  hold = case when f.parked_at is null then excluded.hold else f.hold end
 where f.body is null or f.body = excluded.body
 returning attempts`;
 }
 
-/** Parked messages, oldest first. $1 consumer or null for all, $2 ids or null for all, $3 most rows. Locks nothing. */
-export function listParkedSql({ failed }: InboxNames): string {
-  return `select ${PARKED_COLUMNS} from ${failed} where ${PARKED} order by id limit $3`;
+/** Selects parked messages `f`: $1 consumer or null for all, $2 ids. Without ids, it leaves out those that meet `unnamed`. */
+function selected(on: Dialect, unnamed: string): string {
+  return `f.parked_at is not null and ($1::text is null or f.consumer_name = $1)
+  and (${on.among('f.id', '$2')} or ($2::bigint[] is null and not ${unnamed}))`;
 }
 
-export function listParkedOnSqliteSql({ failed }: InboxNames): string {
-  return `select ${PARKED_COLUMNS} from ${failed} where ${PARKED_ON_SQLITE} order by id limit ?3`;
+/** A message `f` that has not failed, and waits behind another. */
+function isFollower(names: InboxNames, on: Dialect): string {
+  return `case when f.hold = 'waits' then ${isBehind(names, on)} else false end`;
 }
 
-/** The keys of parked messages. $1 consumer or null for all, $2 ids or null for all. Locks nothing. */
-export function listParkedKeysSql({ failed }: InboxNames): string {
-  return `select id, consumer_name, message_id, parked_at from ${failed} where ${PARKED} order by id`;
+/** Parked messages, oldest first. $1 and $2 as in `selected`, $3 most rows. Locks nothing. */
+export function listParkedSql(names: InboxNames, on: Dialect = POSTGRES): string {
+  return withHolders(
+    names,
+    on,
+    `select * from ${names.failed} f where ${selected(on, isFollower(names, on))} order by id limit $3`,
+  );
 }
 
-export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
-  return `select id, consumer_name, message_id, parked_at from ${failed} where ${PARKED_ON_SQLITE} order by id`;
+/** The messages behind the parked message $4, in their order. Otherwise like `listParkedSql`. */
+export function listFollowersSql(names: InboxNames, on: Dialect = POSTGRES): string {
+  const { failed } = names;
+  return withHolders(
+    names,
+    on,
+    `select f.* from ${failed} holder
+  join ${failed} f on f.consumer_name = holder.consumer_name and f.aggregate_digest = holder.aggregate_digest and f.id > holder.id
+  where holder.id = $4 and holder.hold is not null and f.hold is not null and ${selected(on, 'false')} order by f.id limit $3`,
+  );
 }
 
-/**
- * Rows for each parked message of consumer $1 that has one of the ids $2 and a digest: for each `order_digest` of its aggregate,
- * the id of a `newer` event that was processed, or null. A record that it could not see has a time after `since`. Reads the consumer's records once,
- * from the oldest of those messages, and locks nothing. It skips the record of the running event $3, which may be rolled back.
- */
-export function scanNewerRecordsSql(names: InboxNames): string {
-  const openSince =
-    'select min(xact_start) from pg_stat_activity where datname = current_database() and backend_xid is not null';
-  return newerRecords(names, PARKED, '$', `to_json(least(now(), (${openSince})) - interval '1 minute') #>> '{}'`);
+function withHolders(names: InboxNames, on: Dialect, page: string): string {
+  return `select f.*, case when holder = id then ${followersOf(names)} end as followers
+from (select f.*, case when f.hold is not null then (${firstHeld(names, on, 'f.consumer_name', 'f.aggregate_digest')}) end as holder from (${page}) f) f
+order by id`;
 }
 
-export function scanNewerRecordsOnSqliteSql(names: InboxNames): string {
-  return newerRecords(names, PARKED_ON_SQLITE, '?', `strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-1 minute')`);
+/** The keys of parked messages. $1 and $2 as in `selected`. If $3 is 1, only ids select a message that was never tried. Locks nothing. */
+export function listParkedKeysSql(names: InboxNames, on: Dialect = POSTGRES): string {
+  const unnamed = `case when $3::int = 1 then coalesce(f.hold = 'waits', false) else ${isFollower(names, on)} end`;
+  return `select id, consumer_name, message_id, parked_at from ${names.failed} f where ${selected(on, unnamed)} order by id`;
 }
 
-function newerRecords({ failed, processed }: InboxNames, isSelected: string, sign: '$' | '?', since: string): string {
-  return `with parked as (
-  select message_id, aggregate_digest from ${failed} where ${isSelected} and aggregate_digest is not null
-), newest as materialized (
-  select substr(aggregate_digest, 1, 64) as aggregate_digest, aggregate_digest as order_digest, max(event_id) as event_id from ${processed}
-  where consumer_name = ${sign}1 and event_id <> ${sign}3 and event_id > (select min(message_id) from parked)
-    and (substr(aggregate_digest, 1, 64) in (select distinct aggregate_digest from parked)) is true
-  group by 1, 2
-)
-select message_id, aggregate_digest, order_digest, case when event_id > message_id then event_id end as newer, ${since} as since
-from parked left join newest using (aggregate_digest)`;
-}
-
-/** A row if consumer $1 has processed an event with an id above $2 and one of the digests $3 to $5 since the time $6. Locks nothing. */
-export function findNewerRecordSql({ processed }: InboxNames): string {
-  return `select event_id from ${processed}
-where consumer_name = $1 and event_id > $2 and aggregate_digest in ($3, $4, $5) and processed_at >= $6 limit 1`;
-}
-
-/** The plus sign makes SQLite use the index on `processed_at` instead of the primary key. */
-export function findNewerRecordOnSqliteSql({ processed }: InboxNames): string {
-  return `select event_id from ${processed}
-where +consumer_name = ? and event_id > ? and aggregate_digest in (?, ?, ?) and processed_at >= ? limit 1`;
-}
-
-/** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
-export function listParkedErrorsSql({ failed }: InboxNames): string {
-  return `select id, consumer_name, last_error, parked_at from ${failed} where parked_at is not null and id > $1 order by id limit 2000`;
-}
-
-/** Locks and deletes parked messages. $1 consumer or null, $2 ids or null. Returns one row per deleted message. */
-export function removeParkedSql({ failed }: InboxNames): string {
-  return `with removed as (delete from ${failed} where ${PARKED} returning 1 as removed) select removed from removed`;
-}
-
-export function removeParkedOnSqliteSql({ failed }: InboxNames): string {
-  return `delete from ${failed} where ${PARKED_ON_SQLITE} returning 1 as removed`;
+/** The errors of the next 2,000 parked messages after id $1, without followers. Uses the primary key and locks nothing. No rows: the end. */
+export function listParkedErrorsSql(names: InboxNames, on: Dialect = POSTGRES): string {
+  return `select id, consumer_name, last_error, parked_at, hold from ${names.failed} f
+where parked_at is not null and id > $1 and not ${isFollower(names, on)} order by id limit 2000`;
 }
 
 /** Deletes at most $2 failures that were not parked and are older than $1 ms. Returns one row per deletion. */
@@ -164,9 +121,9 @@ export function pruneFailuresSql({ failed }: InboxNames): string {
 select pruned from pruned`;
 }
 
-/** `pruneFailuresSql` for SQLite: ?1 the age as a time modifier, ?2 the maximum number of rows. */
+/** `pruneFailuresSql` for SQLite: $1 the age as a time modifier, $2 the maximum number of rows. */
 export function pruneFailuresOnSqliteSql({ failed }: InboxNames): string {
   return `delete from ${failed} where id in (
-  select id from ${failed} where parked_at is null and failed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?)
-  order by failed_at limit ?) returning 1 as pruned`;
+  select id from ${failed} where parked_at is null and failed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', $1)
+  order by failed_at limit $2) returning 1 as pruned`;
 }

@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { HeldEventError } from '../../../core/event/out-of-order.js';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type HandlerFailure, maskerOf, type Retry } from '../../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
+import { holdsAggregate } from '../../../core/inbox/hold-rules.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import type { UncommittedMessage } from '../../../core/inbox/routes/uncommitted-event.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
@@ -20,9 +22,12 @@ import { describeError, describeErrorInDetail, logLine, storableText } from '../
 import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/timing.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld, type RawMessage } from '../../../formats/message.js';
+import { peekHeaders } from '../../../formats/read-message.js';
 import type { SharedCrashState } from '../shared-crash-state.js';
 import { AcknowledgedMessages } from './acknowledged-messages.js';
-import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
+import type { FailedMessageStore } from './failed-message-store.js';
+import type { HoldWatch } from './hold-watch.js';
+import type { MessageFailure, ParkedMessage } from './parked-rows.js';
 
 interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
@@ -33,9 +38,12 @@ interface RedeliveryLimits {
   readonly retryAfterSeconds: number;
 }
 
+const FOLLOWER_TEXT =
+  'This message has not been tried, because an earlier one of its aggregate was parked when it arrived.';
+
 /**
  * Decides whether a broker message that failed is retried or parked with its reason. It is never dropped. A message that can
- * never be processed is parked at once.
+ * never be processed is parked at once, and so is one whose aggregate is held.
  */
 export class FailedMessages {
   private readonly logger = new Logger('Inbox');
@@ -48,6 +56,7 @@ export class FailedMessages {
     private readonly random: Random,
     private readonly telemetry: InboxTelemetry,
     private readonly health: ConsumerHealth,
+    private readonly holds: HoldWatch,
     unfinished: UnfinishedWork,
   ) {
     this.acknowledged = new AcknowledgedMessages(store);
@@ -56,12 +65,18 @@ export class FailedMessages {
 
   /**
    * @param redelivers false if the message cannot be delivered again. It is then parked whatever the reason.
+   * @param withGlobals whether the global guards and interceptors have run for the message.
    * @returns the retry, or undefined if the message was parked.
    * @throws the database's error if the message can be neither parked nor delivered again.
    */
-  async decide(failure: HandlerFailure, message: RawMessage, redelivers: boolean): Promise<Retry | undefined> {
+  async decide(
+    failure: HandlerFailure,
+    message: RawMessage,
+    redelivers: boolean,
+    withGlobals = false,
+  ): Promise<Retry | undefined> {
     const { error, isFromHandler } = failure;
-    const row = toRow(failure, message);
+    const row = toBrokerRow(failure, message);
     const deferral = redelivers && error instanceof RetryLaterError ? error : undefined;
     if (redelivers && deferral === undefined && isTemporary(error)) {
       return error instanceof InboxUnavailableError && !isFromHandler
@@ -69,6 +84,7 @@ export class FailedMessages {
         : retryIn(this.limits.retryAfterSeconds * 1000, 'failure');
     }
     try {
+      if (error instanceof HeldEventError) return await this.parkBehind(row, message, withGlobals);
       const retry = await (deferral ? this.defer(row, deferral) : this.count(row, error));
       if (redelivers && retry !== undefined && canBeHeld(message)) return retry;
       await this.park(row, message, error);
@@ -84,6 +100,21 @@ export class FailedMessages {
       );
       return this.outage(row.consumer, databaseError);
     }
+  }
+
+  /** Stores why a redrive has failed. A message that was discarded or erased meanwhile does not come back. */
+  async parkAgain(failure: HandlerFailure, parked: ParkedMessage): Promise<void> {
+    const { error, event } = failure;
+    // A message that has become unreadable keeps its place.
+    const row = {
+      ...toBrokerRow(failure, parked),
+      messageId: parked.messageId,
+      ...(event === undefined && { holds: true }),
+    };
+    const attempts = await this.store.holds.parkAgain(parked, row, isFinal(error) && parked.attempts > 0 ? 0 : 1);
+    if (attempts === undefined) return;
+    if (!isFinal(error)) this.logAttempt(row, attempts, error);
+    this.reportParked(row, parked, error);
   }
 
   async parkUntilCommit(failure: HandlerFailure, uncommitted: UncommittedMessage): Promise<() => Promise<void>> {
@@ -112,11 +143,14 @@ export class FailedMessages {
     const { parkAfter, redeliveryBaseMs, redeliveryCapMs } = this.limits;
     const attempts = await this.store.count(row);
     this.health.databaseResponded(row.consumer);
-    if (!(error instanceof ConfigurationError)) {
-      this.logger.error(logLine('handler failed', { ...fieldsOf(row), attempts, error: row.error }));
-    }
+    this.logAttempt(row, attempts, error);
     if (attempts >= parkAfter) return undefined;
     return retryIn(fullJitterMs(attempts, redeliveryBaseMs, redeliveryCapMs, this.random), 'failure');
+  }
+
+  private logAttempt(row: MessageFailure, attempts: number, error: unknown): void {
+    if (error instanceof ConfigurationError) return;
+    this.logger.error(logLine('handler failed', { ...fieldsOf(row), attempts, error: row.error }));
   }
 
   /** Undefined when the message has waited too long. */
@@ -129,6 +163,28 @@ export class FailedMessages {
 
   private async park(row: MessageFailure, message: RawMessage, error: unknown): Promise<void> {
     await this.storeParked(row, message);
+    if (row.holds) this.holds.noteHold();
+    this.reportParked(row, message, error);
+  }
+
+  /** Returns a retry if the aggregate is no longer held. The message has not failed, so no hook is called. */
+  private async parkBehind(
+    held: MessageFailure,
+    message: RawMessage,
+    withGlobals: boolean,
+  ): Promise<Retry | undefined> {
+    const [row, storable] = [{ ...held, error: FOLLOWER_TEXT }, storableMessage(message)];
+    let outcome = await this.store.parkBehind(row, storable, withGlobals);
+    if (outcome === 'taken')
+      outcome = await this.store.parkBehind({ ...row, messageId: contentId(message) }, storable, withGlobals);
+    this.health.databaseResponded(row.consumer);
+    if (outcome !== 'parked') return retryIn(0, 'deferral');
+    this.holds.noteHold();
+    this.logger.warn(logLine('message waits behind a parked one', { ...fieldsOf(row), source: message.source }));
+    return undefined;
+  }
+
+  private reportParked(row: MessageFailure, message: RawMessage, error: unknown): void {
     this.health.databaseResponded(row.consumer);
     this.telemetry.parked(row.consumer);
     this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
@@ -157,7 +213,10 @@ function retryIn(exactMs: number, reason: Retry['reason']): Retry {
 
 /** Not the message's fault: another delivery is running, the database is unavailable, or the application is misconfigured. */
 function isTemporary(error: unknown): boolean {
-  return error instanceof InboxUnavailableError || error instanceof ConfigurationError;
+  return (
+    (error instanceof InboxUnavailableError && !(error instanceof HeldEventError)) ||
+    error instanceof ConfigurationError
+  );
 }
 
 /** No retry can help. */
@@ -165,16 +224,18 @@ function isFinal(error: unknown): boolean {
   return error instanceof InboxRefusedError || error instanceof InboxConflictError;
 }
 
-/** A redriven message keeps the id of its row. */
-function toRow(
-  { error, handler, event }: HandlerFailure,
-  message: RawMessage & { messageId?: string },
-): MessageFailure {
-  const parkedId = 'parkedAt' in message ? message.messageId : undefined;
-  const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
+/** The headers of an unreadable message can still name its aggregate. */
+function toBrokerRow(failure: HandlerFailure, message: RawMessage): MessageFailure {
+  const { handler, error } = failure;
+  const event = failure.event ?? (handler.source ? undefined : peekHeaders(message));
+  const holds = event !== undefined && holdsAggregate(handler, event, error);
+  return { ...toRow(failure, message), aggregateDigest: aggregateDigest(event), holds };
+}
+
+function toRow({ error, handler, event }: HandlerFailure, message: RawMessage): MessageFailure {
   return {
     consumer: handler.consumer,
-    messageId,
+    messageId: storableName(event?.id) ?? contentId(message),
     eventType: storableName(event?.type),
     error: maskerOf(handler, event)(describeErrorInDetail(error)),
     aggregateDigest: aggregateDigest(event),

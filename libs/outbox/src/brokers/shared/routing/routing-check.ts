@@ -6,6 +6,7 @@ import { ConfigurationError, InboxRefusedError } from '../../../core/support/err
 import { declaredType } from '../../../formats/declared-type.js';
 import type { RawMessage } from '../../../formats/message.js';
 import { peekMessage } from '../../../formats/read-message.js';
+import { AggregateQueues } from '../aggregate-queues.js';
 import type { BrokerMessage } from '../broker-message.js';
 import { mayTake, parkFor } from '../parking/park-undecoded.js';
 import { type Routing, UNREADABLE } from './routing.js';
@@ -28,6 +29,7 @@ export interface RoutedServer {
   readonly routing: Routing | undefined;
   /** True for the library's servers, on which a pattern is a type or a place. On others, a sender can choose any pattern. */
   readonly routesByType: boolean;
+  readonly queues: AggregateQueues;
 }
 
 /**
@@ -83,21 +85,23 @@ export class RoutingCheck {
     if (type === undefined || receivers.some((method) => mayTake(this.handlers.require(method), type)))
       return undefined;
     const takers = this.typeHandlers.filter((method) => this.typesOf(method).includes(type));
-    return this.park(broker, takers, type);
+    return this.park(broker, takers, type, this.server.queues);
   }
 
   /**
    * Returns the message in a form that is also parked, when its handlers have accepted it, for those that it has bypassed.
    *
    * @param bypassed the handlers that subscribe to the message's place, where the server has preferred another pattern.
+   * @param queues where the parking waits for its turn. By default it does not, because the message still has its turn.
    */
-  withParkingFor(broker: BrokerMessage, bypassed: readonly HandlerMethod[]): BrokerMessage {
+  withParkingFor(broker: BrokerMessage, bypassed: readonly HandlerMethod[], queues?: AggregateQueues): BrokerMessage {
     const type = bypassed.length > 0 ? typeOf(broker.raw()) : undefined;
     if (type === undefined) return broker;
     const takers = bypassed.filter((method) => this.handlers.require(method).types?.has(type) ?? true);
     // A reservation would replace the members of a context that other handlers are still using.
     const unreserved: BrokerMessage = Object.create(broker, { reserve: { value: undefined } });
-    const accept = (): void | Promise<void> => this.park(unreserved, takers, type) ?? broker.accept?.();
+    const accept = (): void | Promise<void> =>
+      this.park(unreserved, takers, type, queues ?? new AggregateQueues()) ?? broker.accept?.();
     return Object.create(broker, { accept: { value: accept } });
   }
 
@@ -111,7 +115,11 @@ export class RoutingCheck {
     const accept = (): void => {
       isKept = true;
     };
-    await this.withParkingFor(Object.create(broker, { accept: { value: accept } }), bypassed).accept?.();
+    await this.withParkingFor(
+      Object.create(broker, { accept: { value: accept } }),
+      bypassed,
+      this.server.queues,
+    ).accept?.();
     return isKept;
   }
 
@@ -123,7 +131,12 @@ export class RoutingCheck {
       .flatMap(({ methods }) => methods);
   }
 
-  private park(broker: BrokerMessage, methods: readonly HandlerMethod[], type: string): Promise<void> | undefined {
+  private park(
+    broker: BrokerMessage,
+    methods: readonly HandlerMethod[],
+    type: string,
+    queues: AggregateQueues,
+  ): Promise<void> | undefined {
     if (methods.length === 0) return undefined;
     const handlers = methods.map((method) => this.handlers.require(method));
     const error = new InboxRefusedError(
@@ -133,6 +146,7 @@ export class RoutingCheck {
     return parkFor(
       broker,
       handlers,
+      queues,
       error,
       handlers.some(({ source }) => source) ? undefined : peekMessage(broker.raw()),
     );

@@ -8,12 +8,14 @@ import {
   ValidationPipe,
 } from '@nestjs/common';
 import { PIPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
+import type { ContextId, ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
+import { memberAt } from '../../event/json.js';
 import { ConfigurationError, OutboxError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import { guardsOf, type HandlerMethod, withMetadataOf } from '../discovery/handler-method.js';
 import { attachMessages, type InboundMessage, messagesOf, methodOf } from '../inbound-message.js';
+import { GlobalEnhancerMark } from './global-enhancer-mark.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
 import { hasOtherInterceptors, valuesOf } from './inbox.interceptor.js';
 import { parameterEntriesOf, readerOf } from './parameter.decorators.js';
@@ -32,6 +34,29 @@ const PARAMETERS = {
       : data;
   },
 };
+
+/** golevelup's kinds of parameters. Its payload has the number of `PAYLOAD`. */
+const AMQP_HEADERS = 4;
+const AMQP_MESSAGE = 5;
+
+/** Fills in golevelup's parameters, from its arguments: the payload, the message and the headers. */
+const GOLEVELUP_PARAMETERS = {
+  exchangeKeyForValue(kind: number, property: unknown, args: readonly unknown[]): unknown {
+    const value = args[kind === AMQP_MESSAGE ? 1 : kind === AMQP_HEADERS ? 2 : 0];
+    return PARAMETERS.exchangeKeyForValue(PAYLOAD, property, [value]);
+  },
+};
+
+/** Identifies a request-scoped instance, and the provider or controller that it was created for. */
+export type CallScope = readonly [contextId: ContextId, inquirerId: string];
+
+interface CallOptions {
+  /** For a route, whose guards and interceptors have seen its request. */
+  readonly skipsEnhancers?: boolean;
+  /** Whether the global enhancers apply. Default: the option `globalEnhancers`. If it is set, the call is like one of the broker's. */
+  readonly withGlobals?: boolean;
+  readonly scope?: CallScope | undefined;
+}
 
 /** Takes a message through its handler. `data` and `context` are the values of `@Payload()` and `@Ctx()`. */
 export interface HandlerCall {
@@ -52,6 +77,8 @@ export class HandlerCaller {
   private readonly guards: EnhancerCreator<CanActivate>;
   private readonly interceptors: EnhancerCreator<NestInterceptor>;
   private readonly pipes: EnhancerCreator<PipeTransform>;
+  /** The options of the call that is being built. Nest reads the global enhancers meanwhile. */
+  private building: CallOptions = {};
 
   /** Overrides members on a derived object, because Nest's shared context creator has no options for them. */
   constructor(
@@ -77,30 +104,31 @@ export class HandlerCaller {
 
   /**
    * Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages.
-   *
-   * @param options.skipsEnhancers for a route, whose guards and interceptors have seen its request.
    */
-  prepare(instance: object, handler: HandlerMethod, { skipsEnhancers = false } = {}): HandlerCall {
+  prepare(instance: object, handler: HandlerMethod, options: CallOptions = {}): HandlerCall {
     let method: unknown = Reflect.get(instance, handler.name);
-    let call = this.build(instance, handler, skipsEnhancers);
+    let call = this.build(instance, handler, options);
     const callCurrent: HandlerCall = (message, data, context) => {
       // A test or an instrumentation can replace the method after startup.
       if (Reflect.get(instance, handler.name) !== method) {
         method = Reflect.get(instance, handler.name);
-        call = this.build(instance, handler, skipsEnhancers);
+        call = this.build(instance, handler, options);
       }
       return call(message, data, context);
     };
     return Object.assign(callCurrent, { hasEnhancers: call.hasEnhancers });
   }
 
-  private build(instance: object, handler: HandlerMethod, skipsEnhancers: boolean): HandlerCall {
+  private build(instance: object, handler: HandlerMethod, options: CallOptions): HandlerCall {
+    this.building = options;
+    const { skipsEnhancers, scope = [] } = options;
+    const isForGolevelup = handler.golevelup !== undefined && options.withGlobals !== undefined;
     const { name, controller, method: declared } = handler;
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
     const targets = [controller, declared, method];
-    const hasEnhancers = !skipsEnhancers && (this.hasGlobalEnhancers() || targets.some(hasOwnEnhancers));
-    const direct = hasEnhancers || this.hasPipes(targets) ? undefined : directCall(instance, method, handler);
+    const hasEnhancers = !skipsEnhancers && (this.hasGlobalEnhancers(scope) || targets.some(hasOwnEnhancers));
+    const direct = hasEnhancers || this.hasPipes(targets, scope) ? undefined : directCall(instance, method, handler);
     if (direct !== undefined) return (message, _, context) => message.process(() => direct(message, context));
 
     const call = this.creator.create(
@@ -108,29 +136,33 @@ export class HandlerCaller {
       hasEnhancers && methodOf(method) !== declared ? withMetadataOf(declared, method) : method,
       name,
       ROUTE_ARGS_METADATA,
-      PARAMETERS,
-      undefined,
-      undefined,
+      isForGolevelup ? GOLEVELUP_PARAMETERS : PARAMETERS,
+      scope[0],
+      scope[1],
       { guards: hasEnhancers, interceptors: hasEnhancers, filters: false },
-      'rpc',
+      isForGolevelup ? 'rmq' : 'rpc',
     );
     const callInContext: HandlerCall = (message, data, context) => {
       attachMessages(context, [message]);
       // Without other enhancers, bypass InboxGuard and InboxInterceptor: `process()` does all their work.
-      return hasEnhancers ? call(data, context) : message.process(() => call(data, context));
+      const args = isForGolevelup ? [data, context, memberAt(context, 'properties', 'headers')] : [data, context];
+      return hasEnhancers ? call(...args) : message.process(() => call(...args));
     };
     return Object.assign(callInContext, { hasEnhancers });
   }
 
-  private hasGlobalEnhancers(): boolean {
-    return this.guards.getGlobalMetadata().length + this.interceptors.getGlobalMetadata().length > 0;
+  private hasGlobalEnhancers(scope: readonly unknown[]): boolean {
+    return this.guards.getGlobalMetadata(...scope).length + this.interceptors.getGlobalMetadata(...scope).length > 0;
   }
 
-  private hasPipes(targets: readonly object[]): boolean {
-    return this.pipes.getGlobalMetadata().length > 0 || targets.some((one) => Reflect.hasMetadata(PIPES_METADATA, one));
+  private hasPipes(targets: readonly object[], scope: readonly unknown[]): boolean {
+    return (
+      this.pipes.getGlobalMetadata(...scope).length > 0 ||
+      targets.some((one) => Reflect.hasMetadata(PIPES_METADATA, one))
+    );
   }
 
-  /** Leaves the global enhancers out or wraps them. The inbox's own global guard concerns only HTTP. */
+  /** Leaves the global enhancers out or wraps them. The inbox's own global guards concern only arriving messages. */
   private withGlobals<Enhancer extends object>(
     field: string,
     method: keyof Enhancer,
@@ -138,8 +170,8 @@ export class HandlerCaller {
   ): EnhancerCreator<Enhancer> {
     const creator: EnhancerCreator<Enhancer> = Reflect.get(this.original, field);
     const getGlobalMetadata = (...args: unknown[]): Enhancer[] =>
-      (this.options.globalEnhancers ? creator.getGlobalMetadata(...args) : [])
-        .filter((enhancer) => !(enhancer instanceof RequestReceiver))
+      ((this.building.withGlobals ?? this.options.globalEnhancers) ? creator.getGlobalMetadata(...args) : [])
+        .filter((enhancer) => !(enhancer instanceof RequestReceiver || enhancer instanceof GlobalEnhancerMark))
         .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
     return Object.assign(Object.create(creator), { getGlobalMetadata });
   }

@@ -15,8 +15,8 @@ export interface ProcessedEntry {
   readonly contentDigest: Buffer;
   /** Another digest that a stored record of this event can have. It is never written. */
   readonly formerDigest?: Buffer | undefined;
-  /** Lets a redrive see that this event has passed a parked one. `recordAll` does not write it. */
-  readonly aggregateDigest?: string | undefined;
+  /** The digest of the aggregate, if the event must not pass its parked messages. `recordAll` ignores it. */
+  readonly heldAggregate?: string | undefined;
 }
 
 /** The limits that go with the statement of a record. */
@@ -33,9 +33,14 @@ export interface ProcessedEvent {
   readonly result: unknown;
 }
 
-/** `earlier` is undefined if the other record was committed while the insert waited for it. `find()` then returns it. */
+/**
+ * `isHeld`: a parked message holds the entry's `heldAggregate`.
+ *
+ * `earlier` is undefined if the other record was committed while the insert waited for it. `find()` then returns it.
+ */
 export type RecordOutcome =
-  { readonly isRecorded: true } | { readonly isRecorded: false; readonly earlier: ProcessedEvent | undefined };
+  | { readonly isRecorded: true; readonly isHeld?: boolean }
+  | { readonly isRecorded: false; readonly earlier: ProcessedEvent | undefined };
 
 /**
  * The records of what each consumer has processed. Contract: every call runs in the transaction of the manager that it

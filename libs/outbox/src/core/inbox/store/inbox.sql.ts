@@ -1,3 +1,4 @@
+import { type Dialect, POSTGRES } from '../../database/dialect.js';
 import { namedParameters } from '../../database/sql.js';
 import type { InboxNames } from '../../database/table-names.js';
 
@@ -6,7 +7,6 @@ export const RECORD_PARAMETERS = namedParameters({
   eventId: 'text',
   eventType: 'text',
   digest: 'bytea',
-  aggregateDigest: 'text',
   waitMs: 'text',
   idleLimitMs: 'text',
 });
@@ -29,19 +29,34 @@ function limitIdleTime(ms: string): string {
  * restores it reads from the insert. If the statement fails, the rollback restores it.
  */
 export function recordProcessedEventSql(names: InboxNames): string {
+  return recording(names, 'null');
+}
+
+/** Like `recordProcessedEventSql`, with the aggregate's digest as a further parameter. `held` is null unless the event must wait. */
+export function recordUnlessHeldSql(names: InboxNames): string {
+  return recording(names, `(${lastHeld(names, RECORD_PARAMETERS.placeholders.consumer, '$7::text')})`);
+}
+
+/** Selects the id of the last parked message that holds an aggregate or waits. Uses the partial index. */
+export function lastHeld({ failed }: InboxNames, consumer: string, digest: string, on: Dialect = POSTGRES): string {
+  return `select id from ${failed} where consumer_name = ${consumer} and ${on.sortableEqual('aggregate_digest', digest)} and hold is not null
+  order by aggregate_digest desc, id desc limit 1`;
+}
+
+function recording(names: InboxNames, held: string): string {
   const $ = RECORD_PARAMETERS.placeholders;
   return `with bounded as materialized (
   select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', ${$.waitMs}, true) as inner_timeout,
     ${limitIdleTime($.idleLimitMs)} as idle_limit
 ), recorded as (
-  insert into ${names.processed} (consumer_name, event_id, event_type, content_digest, aggregate_digest)
-  select ${$.consumer}, ${$.eventId}, ${$.eventType}, ${$.digest}, ${$.aggregateDigest} from bounded
+  insert into ${names.processed} (consumer_name, event_id, event_type, content_digest)
+  select ${$.consumer}, ${$.eventId}, ${$.eventType}, ${$.digest} from bounded
   on conflict (consumer_name, event_id) do nothing
   returning 1
 ), outcome as materialized (
   select count(*) = 1 as is_recorded from recorded
 )
-select o.is_recorded, p.content_digest, p.result, pg_backend_pid() as backend_pid,
+select o.is_recorded, ${held} as held, p.content_digest, p.result, pg_backend_pid() as backend_pid,
   set_config('lock_timeout', b.outer_timeout, true) as lock_timeout
 from outcome o cross join bounded b
 left join ${names.processed} p on not o.is_recorded and p.consumer_name = ${$.consumer} and p.event_id = ${$.eventId}`;
@@ -118,9 +133,9 @@ on conflict (consumer_name, aggregate_digest) do update set sequence =`;
 
 // The statements for SQLite. Each uses the primary key.
 
-/** Records an event. Parameters: consumer, event id, type and both digests. No row: a record already exists. */
+/** Records an event. Parameters: consumer, event id, type and digest. No row: a record already exists. */
 export function recordProcessedEventOnSqliteSql(names: InboxNames): string {
-  return `insert into ${names.processed} (consumer_name, event_id, event_type, content_digest, aggregate_digest) values (?, ?, ?, ?, ?)
+  return `insert into ${names.processed} (consumer_name, event_id, event_type, content_digest) values (?, ?, ?, ?)
 on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`;
 }
 

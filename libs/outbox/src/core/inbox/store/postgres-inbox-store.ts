@@ -29,11 +29,15 @@ interface ProcessedRow {
 }
 
 /** The result of recordProcessedEventSql. It includes the earlier record if the statement's snapshot has it. */
-type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
+type RecordRow = { readonly is_recorded: boolean; readonly held: unknown } & (
+  | ProcessedRow
+  | { readonly content_digest: null }
+);
 
 export class PostgresInboxStore implements InboxStore {
   readonly table: string;
   private readonly recordStatement: ApplicationStatement;
+  private readonly recordUnlessHeldStatement: ApplicationStatement;
   private readonly recordAllStatement: ApplicationStatement;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
@@ -43,6 +47,9 @@ export class PostgresInboxStore implements InboxStore {
   ) {
     this.table = names.processed;
     this.recordStatement = statementOf('outbox_inbox', sql.recordProcessedEventSql(names), { preparesStatements });
+    this.recordUnlessHeldStatement = statementOf('outbox_inbox', sql.recordUnlessHeldSql(names), {
+      preparesStatements,
+    });
     this.recordAllStatement = statementOf('outbox_inbox', sql.recordProcessedEventsSql(names), { preparesStatements });
   }
 
@@ -56,13 +63,13 @@ export class PostgresInboxStore implements InboxStore {
       first?.result ?? transactionClientOf(manager, limits.waitMs).query(() => this.recordQuery(entry, limits));
     const { rows } = await result;
     const row = rows[0] as unknown as RecordRow;
-    if (row.is_recorded) return { isRecorded: true };
+    if (row.is_recorded) return { isRecorded: true, isHeld: row.held !== null };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
   }
 
   recordAtBegin(entry: ProcessedEntry, limits: () => RecordLimits): FirstStatement {
     return {
-      name: this.recordStatement.name,
+      name: this.statementFor(entry).name,
       build: () => {
         const current = limits();
         return { statement: this.recordQuery(entry, current), lockLimitMs: current.waitMs };
@@ -133,11 +140,16 @@ export class PostgresInboxStore implements InboxStore {
     const values = sql.RECORD_PARAMETERS.values({
       ...entry,
       digest,
-      aggregateDigest: entry.aggregateDigest ?? null,
       waitMs: lockTimeout(waitMs),
       idleLimitMs: idleLimitMs?.toString() ?? null,
     });
-    return { ...this.recordStatement, values };
+    if (entry.heldAggregate !== undefined) values.push(entry.heldAggregate);
+    return { ...this.statementFor(entry), values };
+  }
+
+  /** Listeners and routes neither pay for the lookup nor need a grant for it. */
+  private statementFor({ heldAggregate }: ProcessedEntry): ApplicationStatement {
+    return heldAggregate === undefined ? this.recordStatement : this.recordUnlessHeldStatement;
   }
 }
 

@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import { SQLITE } from '../../database/dialect.js';
 import { withQuestionMarks } from '../../database/sql.js';
 import { isTransientError } from '../../database/sql-state.js';
 import type { InboxNames } from '../../database/table-names.js';
@@ -12,6 +13,7 @@ import {
 import {
   findProcessedEventOnSqliteSql,
   keepProcessedResultOnSqliteSql,
+  lastHeld,
   lockPositionSql,
   recordProcessedEventOnSqliteSql,
   savePositionSql,
@@ -30,15 +32,17 @@ export class SqliteInboxStore implements InboxStore {
   constructor(private readonly names: InboxNames) {}
 
   async record(manager: EntityManager, entry: ProcessedEntry): Promise<RecordOutcome> {
-    const { consumer, eventId, eventType, contentDigest } = entry;
+    const { consumer, eventId, eventType, contentDigest, heldAggregate } = entry;
     const rows: unknown[] = await manager.query(recordProcessedEventOnSqliteSql(this.names), [
       consumer,
       eventId,
       eventType,
       contentDigest,
-      entry.aggregateDigest ?? null,
     ]);
-    return rows.length === 1 ? { isRecorded: true } : { isRecorded: false, earlier: undefined };
+    if (rows.length === 0) return { isRecorded: false, earlier: undefined };
+    if (heldAggregate === undefined) return { isRecorded: true };
+    const held: unknown[] = await manager.query(lastHeld(this.names, '?', '?', SQLITE), [consumer, heldAggregate]);
+    return { isRecorded: true, isHeld: held.length > 0 };
   }
 
   async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[]): Promise<string[]> {
