@@ -77,13 +77,14 @@ type Consumer = MicroserviceOptions | DynamicModule;
 interface ConsumerOptions extends Pick<ModuleMetadata, 'providers'>, Partial<InboxModuleOptions> {
   /** For an application that restarts. Default: a new database. */
   readonly database?: TestDatabase;
+  readonly inheritAppConfig?: boolean;
 }
 
 /** Runs a hybrid application until the test ends. */
 export async function startConsumer(
   consumer: Consumer | Consumer[],
   controllers: Type[],
-  { providers = [], database: existing, ...options }: ConsumerOptions = {},
+  { providers = [], database: existing, inheritAppConfig = true, ...options }: ConsumerOptions = {},
 ) {
   const database = existing ?? (await createMigratedDatabase());
   if (existing === undefined) onTestFinished(() => database.drop());
@@ -108,7 +109,7 @@ export async function startConsumer(
     return closed;
   };
   onTestFinished(close);
-  for (const one of consumers) if (!('module' in one)) app.connectMicroservice(one, { inheritAppConfig: true });
+  for (const one of consumers) if (!('module' in one)) app.connectMicroservice(one, { inheritAppConfig });
   await app.init();
   await app.startAllMicroservices();
   return {

@@ -9,6 +9,7 @@ import { DataSource } from 'typeorm';
 import { describe, expect, it, vi } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { byHand } from '../../../support/by-hand.js';
+import { gate } from '../../../support/gate.js';
 import { type Broker, JETSTREAM, KAFKA, RABBITMQ, REDIS, SQS_FIFO, withoutSequences } from './brokers.js';
 import { openLedger, publish } from './ledger.js';
 
@@ -242,13 +243,10 @@ describe.skipIf(REDIS.mayLack)('a held aggregate under concurrency', () => {
   });
 
   it.each(['discard', 'release'] as const)('lets a %s wait for a redrive that is running', async (action) => {
-    let finish = (): void => undefined;
-    const finished = new Promise<void>((resolve) => {
-      finish = resolve;
-    });
+    const finish = gate();
     let isRedriving = false;
     const { send, parked, broken, effects, work, service } = await start(UNNUMBERED, ['a:1'], {
-      work: (step) => isRedriving && step === 'a:1' && finished,
+      work: (step) => isRedriving && step === 'a:1' && finish.opened,
     });
     await send(['a:1', 'a:2'], { parked: 1, waiting: 1 });
     broken.clear();
@@ -259,7 +257,7 @@ describe.skipIf(REDIS.mayLack)('a held aggregate under concurrency', () => {
     await send(['a:3'], { parked: 1, waiting: 2 });
     const other = parked[action]({});
     await expect.poll(() => waitingForLocks(service.get(DataSource)), PATIENT).toHaveLength(1);
-    finish();
+    finish.open();
     await Promise.all([redrive, other]);
     expect(await effects()).toEqual(THREE);
   });

@@ -90,7 +90,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
       { table: names.processed, column: 'result', isUnsampled: true },
       { table: names.failed, column: 'hold' },
     ],
-    waiting: [parkedMessages(names, names.schema)],
+    waiting: [parkedMessages(names, [1, 2, 3, 5], names.schema)],
     positions: names.sequence,
   };
 }
@@ -109,14 +109,14 @@ function sqliteInboxComponent(names: InboxNames): SchemaComponent {
       aggregateDigests(names),
       holds(names, 'sqlite'),
     ],
-    waiting: [parkedMessages(names)],
+    waiting: [parkedMessages(names, [1, 2, 3, 4])],
   };
 }
 
 /** Their broker no longer has them. */
-function parkedMessages({ failed }: InboxNames, quotedSchema?: string): WaitingEvents {
+function parkedMessages({ failed }: InboxNames, versions: readonly number[], quotedSchema?: string): WaitingEvents {
   return {
-    versions: [1, 2, 3],
+    versions,
     rows: `${failed} where parked_at is not null`,
     advice: `parked messages. Run the migrations again, and then redrive or discard those that \`${suggestedCommand(['inbox', 'parked'], quotedSchema)}\` lists`,
   };

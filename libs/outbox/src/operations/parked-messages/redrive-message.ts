@@ -85,7 +85,12 @@ export async function redriveMessage(
     try {
       const receiver = await receiverOf(handlers, method, { pattern: parked.eventType, data, context });
       if (receiver === undefined) throw new NoHandlerError(parked);
-      const options = { skipsEnhancers: uncommitted !== undefined, ...parked.untried, scope: receiver.scope };
+      const options = {
+        isRedrive: true,
+        skipsEnhancers: uncommitted !== undefined,
+        ...parked.untried,
+        scope: receiver.scope,
+      };
       await caller.prepare(receiver.instance, method, options)(message, data, context);
     } catch (error) {
       if (parked.untried === undefined || error instanceof NoHandlerError)

@@ -2,6 +2,7 @@ import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
+import { GOLEVELUP_PARAMETERS } from '../../../core/inbox/nest/handler-caller.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { DeliveryError } from '../../../core/support/errors.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
@@ -36,8 +37,9 @@ export function attachToGolevelup(
 
   wrapRequiredMethod(creator, 'create', (create) => (...args) => {
     const callHandler = create(...args);
-    const [instance, , name] = args;
-    if (args[CONTEXT_TYPE_ARGUMENT] !== CONTEXT_TYPE) return callHandler;
+    const [instance, , name, , parameters] = args;
+    // A redrive builds the handler too, and must call it directly.
+    if (args[CONTEXT_TYPE_ARGUMENT] !== CONTEXT_TYPE || parameters === GOLEVELUP_PARAMETERS) return callHandler;
     const method = methods.find((one) => one.controller === instance.constructor && one.name === name);
     if (method === undefined || handlers.inboxOf(method).dataSource !== handlers.dataSource) return callHandler;
 

@@ -40,7 +40,7 @@ const AMQP_HEADERS = 4;
 const AMQP_MESSAGE = 5;
 
 /** Fills in golevelup's parameters, from its arguments: the payload, the message and the headers. */
-const GOLEVELUP_PARAMETERS = {
+export const GOLEVELUP_PARAMETERS = {
   exchangeKeyForValue(kind: number, property: unknown, args: readonly unknown[]): unknown {
     const value = args[kind === AMQP_MESSAGE ? 1 : kind === AMQP_HEADERS ? 2 : 0];
     return PARAMETERS.exchangeKeyForValue(PAYLOAD, property, [value]);
@@ -53,8 +53,10 @@ export type CallScope = readonly [contextId: ContextId, inquirerId: string];
 interface CallOptions {
   /** For a route, whose guards and interceptors have seen its request. */
   readonly skipsEnhancers?: boolean;
-  /** Whether the global enhancers apply. Default: the option `globalEnhancers`. If it is set, the call is like one of the broker's. */
+  /** Whether the global enhancers apply. Default: the option `globalEnhancers`. */
   readonly withGlobals?: boolean;
+  /** A method can be a listener and also golevelup's handler. A redrive calls it as the latter. */
+  readonly isRedrive?: boolean;
   readonly scope?: CallScope | undefined;
 }
 
@@ -122,7 +124,7 @@ export class HandlerCaller {
   private build(instance: object, handler: HandlerMethod, options: CallOptions): HandlerCall {
     this.building = options;
     const { skipsEnhancers, scope = [] } = options;
-    const isForGolevelup = handler.golevelup !== undefined && options.withGlobals !== undefined;
+    const isForGolevelup = handler.golevelup !== undefined && options.isRedrive;
     const { name, controller, method: declared } = handler;
     const method = (instance as Record<string, (...args: unknown[]) => unknown>)[name];
     if (method === undefined) throw new UnexpectedStateError(`${controller.name} no longer has the method ${name}.`);
