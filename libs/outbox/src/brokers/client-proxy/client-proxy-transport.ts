@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { lastValueFrom, type Observable } from 'rxjs';
+import { STALE_EVENT } from '../../core/event/out-of-order.js';
 import { runIsolated } from '../../core/support/background.js';
 import { isClassNamed } from '../../core/support/class-name.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
@@ -148,8 +149,11 @@ export class ClientProxyTransport implements Transport {
       return delivered;
     } catch (error) {
       // A handler's NonRetryableError or RetryLaterError arrives as a plain object.
-      const { code, delayMs } = Object(error);
-      if (code === 'NON_RETRYABLE') return withCause({ kind: 'dead', error: describeError(error) }, error);
+      const { code, delayMs, reason } = Object(error);
+      if (code === 'NON_RETRYABLE') {
+        const dead: Dead = { kind: 'dead', error: describeError(error) };
+        return withCause(reason === STALE_EVENT ? { ...dead, code: STALE_EVENT } : dead, error);
+      }
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#lazyConnection.drop(this.#client);

@@ -42,6 +42,8 @@ export interface Defer {
 export interface Dead {
   readonly kind: 'dead';
   readonly error: string;
+  /** Set if the receiver has already applied a newer event of the aggregate. The dead letter then blocks no later event. */
+  readonly code?: 'STALE_EVENT';
   /** The original error, for hooks. It is never stored or logged. */
   readonly cause?: unknown;
 }

@@ -10,7 +10,7 @@ import {
 } from '@nestjs/core';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
-import { STALE_PROBLEM } from '../../core/event/out-of-order.js';
+import { STALE_PROBLEM, staleReasonOf } from '../../core/event/out-of-order.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import { replacedMethodError } from '../../core/inbox/discovery/handler-check.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
@@ -260,7 +260,7 @@ export class HttpSender implements Sender {
 }
 
 /**
- * The inbox's own errors become `{ statusCode, code, message, problems? }`. Others are returned as they are. A sender may
+ * The inbox's own errors become `{ statusCode, code, message, problems?, reason? }`. Others are returned as they are. A sender may
  * store the response, so sensitive values are masked, except in the fixed texts that it must recognize.
  */
 function toHttpException({ error, handler, event, isFromHandler }: HandlerFailure): unknown {
@@ -270,7 +270,7 @@ function toHttpException({ error, handler, event, isFromHandler }: HandlerFailur
       problems: problems.map((one) => (one === STALE_PROBLEM ? one : mask(one))),
     };
     const body = { statusCode, code, message: isFromHandler ? mask(withoutUrlPaths(message)) : message, ...listed };
-    return new HttpException(body, statusCode, { cause: error });
+    return new HttpException({ ...body, ...staleReasonOf(error) }, statusCode, { cause: error });
   };
   if (error instanceof InboxRefusedError) return withStatus(error, error.status, error.problems);
   if (error instanceof InboxConflictError) return withStatus(error, 409);

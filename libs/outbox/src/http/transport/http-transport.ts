@@ -3,6 +3,7 @@ import { setMaxListeners } from 'node:events';
 import { isIP } from 'node:net';
 import type { Agent } from 'undici';
 import type { EventEnvelope } from '../../core/event/envelope.js';
+import { STALE_EVENT } from '../../core/event/out-of-order.js';
 import { describeError } from '../../core/support/log-text.js';
 import { halfJitterMs, monotonicMs, systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
@@ -16,7 +17,7 @@ import { type Credentials, loadCredentials } from './credentials.js';
 import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { classifyFailure } from './http-attempt.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
-import { awaitedDeploymentOf, inboxReasonOf } from './inbox-reason.js';
+import { awaitedDeploymentOf, inboxReasonOf, isRefusedAsStale } from './inbox-reason.js';
 import { classifyResponse, retryWithoutReceipt } from './response-outcome.js';
 import { createAgent } from './undici.js';
 
@@ -280,7 +281,9 @@ function classify(
     };
   }
   const custom = options.classify(head);
-  const outcome = custom ?? classifyResponse(head, origin, options.maxRetryAfterMs);
+  const byStatus = custom ?? classifyResponse(head, origin, options.maxRetryAfterMs);
+  const isStale = !custom && byStatus.kind === 'dead' && isRefusedAsStale(result);
+  const outcome: PublishOutcome = isStale ? { ...byStatus, code: STALE_EVENT } : byStatus;
   const reason = custom ? undefined : inboxReasonOf(result, event, options);
   if (reason !== undefined && 'error' in outcome) return { ...outcome, error: `${outcome.error} ${reason}` };
   const awaited = outcome.kind === 'defer' && awaitedDeploymentOf(result, event);

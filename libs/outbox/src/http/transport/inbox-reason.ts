@@ -1,6 +1,6 @@
 import { describeNewerVersion, describeUnknownType } from '../../core/event/envelope.js';
-import { isObject, memberAt, peekJson } from '../../core/event/json.js';
-import { STALE_PROBLEM } from '../../core/event/out-of-order.js';
+import { isObject, type JsonObject, memberAt, peekJson } from '../../core/event/json.js';
+import { STALE_EVENT, STALE_PROBLEM } from '../../core/event/out-of-order.js';
 import { UNMARKED_PAYLOADS } from '../../core/event/values-to-mask.js';
 import { storableText } from '../../core/support/log-text.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
@@ -15,18 +15,29 @@ const MAX_PROBLEM_CHARACTERS = 300;
  * it can be the handler's own text. From a receiver that may have no inbox, only the library's fixed text is taken.
  */
 export function inboxReasonOf(
-  { head, bodyStart }: ExchangeResult,
+  result: ExchangeResult,
   { envelope }: OutgoingEvent,
   { requireInbox }: { readonly requireInbox: boolean },
 ): string | undefined {
-  if (head === undefined || head.status < 400 || head.status >= 500) return undefined;
-  const body = peekJson(bodyStart.toString());
-  if (!isObject(body) || body.statusCode !== head.status || !INBOX_CODES.includes(body.code)) return undefined;
+  const body = refusalOf(result);
+  if (body === undefined) return undefined;
   const problems = shorten(body.problems);
   if (!requireInbox && problems !== STALE_PROBLEM) return undefined;
   // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
   const isSafe = problems === STALE_PROBLEM || UNMARKED_PAYLOADS.has(Object(envelope.payload));
   return problems !== '' && isSafe ? `${body.code}: ${problems}` : String(body.code);
+}
+
+/** Whether an inbox route has rejected the event as stale. A route that sends no `reason` says so only in `problems`. */
+export function isRefusedAsStale(result: ExchangeResult): boolean {
+  const { reason, problems } = refusalOf(result) ?? {};
+  return reason === STALE_EVENT || (Array.isArray(problems) && problems.includes(STALE_PROBLEM));
+}
+
+function refusalOf({ head, bodyStart }: ExchangeResult): JsonObject | undefined {
+  if (head === undefined || head.status < 400 || head.status >= 500) return undefined;
+  const body = peekJson(bodyStart.toString());
+  return isObject(body) && body.statusCode === head.status && INBOX_CODES.includes(body.code) ? body : undefined;
 }
 
 /** The message of an inbox route that waits for a newer handler. No other text of the body is returned. */

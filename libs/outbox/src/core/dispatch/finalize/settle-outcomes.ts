@@ -1,12 +1,12 @@
 import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
 import type { OnDeadRule } from '../../config/order.js';
 import { hasDefaultSchedule, type ResolvedDestination, retryScheduleMs } from '../../config/resolve-destination.js';
-import { STALE_STEP } from '../../event/out-of-order.js';
+import { STALE_EVENT } from '../../event/out-of-order.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
-import type { PublishOutcome } from '../../transport/publish-outcome.js';
+import type { Dead, PublishOutcome } from '../../transport/publish-outcome.js';
 import type { Postponement } from '../retry/endpoint-gate.js';
 import { deferralMs, type RetryDecision } from '../retry/retry-rule.js';
 import {
@@ -74,7 +74,7 @@ export interface SettlementRules {
 type Settlement =
   | { readonly kind: 'delivered' }
   | { readonly kind: 'released' }
-  | { readonly kind: 'dead'; readonly error: string }
+  | Dead
   | { readonly kind: 'retry' | 'wait'; readonly error: string; readonly delayMs: number };
 
 /** Turns each outcome into what is written. A delivery whose last attempt has no outcome is left to a later claim. */
@@ -94,7 +94,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
     const error = storableText(endpoint === undefined ? settlement.error : `endpoint ${endpoint}: ${settlement.error}`);
     if (settlement.kind === 'dead') {
       // A later event has passed a stale one, so there is no order left to keep.
-      const blocksKey = rules.onDead(delivery.envelope) === 'block' && !error.includes(STALE_STEP);
+      const blocksKey = rules.onDead(delivery.envelope) === 'block' && settlement.code !== STALE_EVENT;
       dead.push({ id, error, endpoint, blocksKey });
       continue;
     }

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers, LISTENER_HANDLERS } from '../../event/handlers.js';
+import { STALE_EVENT, StaleEventError } from '../../event/out-of-order.js';
 import {
   ConfigurationError,
   DestinationUnavailableError,
@@ -134,6 +135,7 @@ function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
 
 function outcomeOfError(error: unknown): PublishOutcome {
   const text = describeErrorInDetail(error);
+  if (error instanceof StaleEventError) return { kind: 'dead', error: text, code: STALE_EVENT };
   // NonRetryableError extends InboxRefusedError.
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
   if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };
