@@ -14,6 +14,7 @@ import {
 } from 'rxjs';
 import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../../core/event/handlers.js';
+import { staleReasonOf } from '../../../core/event/out-of-order.js';
 import type { ApplyEvent } from '../../../core/inbox/apply-event.js';
 import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
@@ -196,7 +197,13 @@ class BrokerRequest implements Sender {
     const error = excused === failure.error ? excused : new RetryLaterError(describeError(excused), HANDOVER_MS);
     if (error instanceof NonRetryableError || error instanceof RetryLaterError) {
       const delay = error instanceof RetryLaterError ? { delayMs: error.delayMs } : {};
-      this.errorReply = { status: 'error', code: error.code, message: error.message, ...delay };
+      this.errorReply = {
+        status: 'error',
+        code: error.code,
+        message: error.message,
+        ...delay,
+        ...staleReasonOf(error),
+      };
     }
     await this.accept();
     throw failure.error;
