@@ -1,6 +1,7 @@
 import { findFreePort } from 'embedded-postgres-server';
 import { expect, it, onTestFailed, onTestFinished } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
+import { outboxHere } from '../../cli/outbox-cli.js';
 import { SECRET } from '../../core/inbox/inbox-app.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
@@ -64,6 +65,31 @@ it.skipIf(rabbitmq.mayLack).each([
       }, PATIENT);
       for (const child of children.toReversed()) await child.kill('SIGTERM');
     }
+  },
+);
+
+it.skipIf(rabbitmq.mayLack).each([
+  { sender: 'new', receiver: 'old' },
+  { sender: 'old', receiver: 'new' },
+] as const)(
+  'the dead letter of a stale event holds nothing at the $sender sender of the $receiver receiver',
+  { timeout: 300_000 },
+  async ({ sender, receiver }) => {
+    const { databases, start } = await setUpServices();
+    const bookedOverHttp = () => databases.receiver.query("select step from booking where way = 'http' order by id");
+    await start('receiver', receiver);
+    const first = await start('sender', sender, { FIRST: '1', LAST: '2' });
+    await eventually(async () => expect(await bookedOverHttp()).toHaveLength(2), PATIENT);
+    await first.kill('SIGTERM');
+
+    await databases.receiver.query('delete from processed_events'); // as retention does
+    const replay = `replay --destination http --reason test --yes --url ${databases.sender.url}`;
+    expect(await outboxHere(replay.split(' '))).toMatchObject({ code: 0 });
+    await start('sender', sender, { FIRST: '4', LAST: '4' });
+    await eventually(async () => expect(await bookedOverHttp()).toContainEqual({ step: 4 }), PATIENT);
+    expect(
+      await databases.sender.query("select holds_key from outbox_delivery where last_error like '%stale%'"),
+    ).toEqual([{ holds_key: false }]);
   },
 );
 
