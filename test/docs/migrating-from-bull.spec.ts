@@ -102,7 +102,7 @@ function receiptsWith(options: Parameters<typeof OnOutboxEvent>[2]) {
   class Listener {
     constructor(private readonly mailer: Mailer) {}
 
-    @OnOutboxEvent('receipts', OrderPlaced, { transaction: false, timeoutMs: 60_000, ...options })
+    @OnOutboxEvent('receipts', OrderPlaced, { transaction: false, timeoutMs: 60_000, ordered: false, ...options })
     send({ orderId }: OrderPlaced): Promise<void> {
       return this.mailer.sendReceipt(orderId);
     }

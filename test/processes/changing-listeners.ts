@@ -28,7 +28,7 @@ class MailServer {
 class OldMail {
   constructor(private readonly server: MailServer) {}
 
-  @OnOutboxEvent('mail', OrderPlaced, { transaction: false })
+  @OnOutboxEvent('mail', OrderPlaced, { transaction: false, ordered: false })
   send({ orderId }: OrderPlaced): Promise<void> {
     return this.server.sendReceipt(orderId);
   }
@@ -38,7 +38,7 @@ class OldMail {
 class NewMail {
   constructor(private readonly server: MailServer) {}
 
-  @OnOutboxEvent('receipts', OrderPlaced, { transaction: false })
+  @OnOutboxEvent('receipts', OrderPlaced, { transaction: false, ordered: false })
   send({ orderId }: OrderPlaced): Promise<void> {
     return this.server.sendReceipt(orderId);
   }

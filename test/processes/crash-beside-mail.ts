@@ -31,7 +31,11 @@ class Listeners {
     process.kill(process.pid, 'SIGKILL');
   }
 
-  @OnOutboxEvent('mail', ItemSold, { transaction: false, maxAttempts: Number(process.env.MAIL_ATTEMPTS) })
+  @OnOutboxEvent('mail', ItemSold, {
+    transaction: false,
+    ordered: true,
+    maxAttempts: Number(process.env.MAIL_ATTEMPTS),
+  })
   async mail(): Promise<void> {
     await wait(700);
   }

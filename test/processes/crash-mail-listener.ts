@@ -25,7 +25,7 @@ class OrderConfirmed {
 
 @Injectable()
 class Mailer {
-  @OnOutboxEvent('mail', OrderConfirmed, { transaction: false, leaseMs: 2000, publishTimeoutMs: 1900 })
+  @OnOutboxEvent('mail', OrderConfirmed, { transaction: false, ordered: true, leaseMs: 2000, publishTimeoutMs: 1900 })
   async send({ orderId }: OrderConfirmed, @InboxAttempt() { idempotencyKey }: ListenerAttempt): Promise<void> {
     process.stdout.write(`sent ${orderId} ${idempotencyKey}\n`);
     if (orderId === process.env.HANG_AFTER) await new Promise(() => undefined);

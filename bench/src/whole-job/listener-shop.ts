@@ -43,14 +43,14 @@ class Shipping extends Listener {
 }
 
 class IdempotentShipping extends Listener {
-  @OnOutboxEvent('shipping', OrderPlaced, { transaction: false })
+  @OnOutboxEvent('shipping', OrderPlaced, { transaction: false, ordered: true })
   onPlaced({ order }: OrderPlaced): Promise<void> {
     return this.apply([order], () => this.dataSource.query(INSERT_SHIPMENT_IF_NEW, [order]));
   }
 }
 
 class Mail extends Listener {
-  @OnOutboxEvent('mail', OrderPlaced, { transaction: false })
+  @OnOutboxEvent('mail', OrderPlaced, { transaction: false, ordered: true })
   onPlaced({ order }: OrderPlaced): Promise<void> {
     return this.apply([order], callMailService);
   }

@@ -209,7 +209,7 @@ describe('a sensitive value that is changed on its way to the listener', () => {
     ['a schema', Error, {}, Lowercased],
     ['a schema that renames it', Error, {}, Renamed],
     ['a schema that copies it', Error, {}, Copied],
-    ['@Transform', NonRetryableError, { transaction: false }, Decorated],
+    ['@Transform', NonRetryableError, { transaction: false, ordered: true }, Decorated],
     ['the schema of a batch', DestinationUnavailableError, { batch: {} }, Lowercased],
   ])('by %s is masked in the log and the stored error', async (_title, errorClass, form, eventClass) => {
     const app = await startFailing(errorClass, form, eventClass);

@@ -18,7 +18,7 @@ class ItemReturned {
   sku = 'lamp';
 }
 
-describe.each<OnOutboxEventOptions>([{}, { transaction: false }, { batch: {} }])(
+describe.each<OnOutboxEventOptions>([{}, { transaction: false, ordered: true }, { batch: {} }])(
   'an event type that only a newer process has a listener for, with %j',
   (options) => {
     const { start, logs } = useApplications();

@@ -45,7 +45,7 @@ export class Credits {
 export class Customers {
   constructor(private readonly billing: Billing) {}
 
-  @OnOutboxEvent('billing', UserSignedUp, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('billing', UserSignedUp, { transaction: false, timeoutMs: 60_000, ordered: true })
   async create({ userId }: UserSignedUp, @InboxAttempt() { idempotencyKey, signal }: ListenerAttempt): Promise<void> {
     await this.billing.createCustomer(userId, { idempotencyKey, signal });
   }
@@ -57,7 +57,7 @@ export class Newsletter {
 
   constructor(@InjectRepository(User) private readonly users: Repository<User>) {}
 
-  @OnOutboxEvent('newsletter', UserSignedUp, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('newsletter', UserSignedUp, { transaction: false, timeoutMs: 60_000, ordered: false })
   async subscribe({ userId }: UserSignedUp, @InboxAttempt() { signal }: ListenerAttempt): Promise<void> {
     const user = await this.users.findOneBy({ id: userId });
     if (!user) throw new NonRetryableError('The user does not exist.');

@@ -212,13 +212,13 @@ describe('a redrive needs no permission for', () => {
     class Mail {
       isDown = true;
 
-      @OnOutboxEvent('mail', OrderChanged, { transaction: false })
+      @OnOutboxEvent('mail', OrderChanged, { transaction: false, ordered: true })
       async send({ step }: OrderChanged): Promise<void> {
         if (this.isDown) throw new NonRetryableError('mailbox full');
         mails.push(step);
       }
 
-      @OnOutboxEvent('ledger', OrderChanged, OrderStep)
+      @OnOutboxEvent('ledger', OrderChanged, OrderStep, { ordered: true })
       book(): Promise<void> {
         return Promise.resolve();
       }

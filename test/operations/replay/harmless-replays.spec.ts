@@ -28,7 +28,7 @@ async function startShop() {
       runs.push('ledger');
     }
 
-    @OnOutboxEvent('mail', OrderChanged, { transaction: false })
+    @OnOutboxEvent('mail', OrderChanged, { transaction: false, ordered: true })
     async mail(): Promise<void> {
       runs.push('mail');
     }

@@ -46,7 +46,7 @@ export async function moveMailToListener(application: Application): Promise<void
     "import type { User } from '../users/user.entity';":
       "import { OnOutboxEvent } from 'nestjs-transactional-outbox';\nimport { UserRegistered } from '../users/user-registered.event';",
     'async welcome({ name, email }: User)':
-      "@OnOutboxEvent('mail', UserRegistered, { transaction: false })\nasync welcome({ name, email }: UserRegistered)",
+      "@OnOutboxEvent('mail', UserRegistered, { transaction: false, ordered: false })\nasync welcome({ name, email }: UserRegistered)",
   });
   await replace(application, 'src/app.module.ts', {
     '  I18nModule,': '  I18nContext,\n  I18nModule,\n  I18nService,',

@@ -418,7 +418,10 @@ const REFUSED: Mistake[] = [
         handler('Billing', [post, background]),
         handler('Audit', [
           Post('other'),
-          Inbox(isFixed ? 'audit' : 'billing', { events: [OrderPaid], background: { transaction: false } }),
+          Inbox(isFixed ? 'audit' : 'billing', {
+            events: [OrderPaid],
+            background: { transaction: false, ordered: true },
+          }),
         ]),
       ],
     }),
@@ -458,7 +461,9 @@ const REFUSED: Mistake[] = [
     'a manager without a transaction',
     /Remove one of them/,
     (isFixed) =>
-      mail([OnOutboxEvent('mail', OrderPlaced, { transaction: isFixed })], { parameters: [InboxTransaction()] }),
+      mail([OnOutboxEvent('mail', OrderPlaced, { transaction: isFixed, ordered: true })], {
+        parameters: [InboxTransaction()],
+      }),
     ['Mail'],
   ],
   [

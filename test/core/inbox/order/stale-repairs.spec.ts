@@ -138,7 +138,6 @@ it("a background route's stale dead letter is applied when the receiver's redriv
   const [dispatcher, deadLetters] = [receiver.app.get(OutboxDispatcher), receiver.app.get(DeadLetterService)];
   await emitSteps(sender, 1, 2);
   await dispatcher.drain();
-  await run({ ...sender, database: receiver.database, dispatcher }, 'keys', 'release', '--all');
   for (const allowOutOfOrder of [false, true]) {
     expect(applied).toEqual([2]);
     await deadLetters.redrive({ destination: 'ledger' }, OPERATOR, { allowOutOfOrder });

@@ -74,7 +74,7 @@ export interface DestinationOptions {
   /**
    * `false` lets the events of an aggregate run in parallel and pass a failing one, whatever their class says. If unset, they
    * keep their order, except that a `url` function orders only those with `ordered: true`. `true` lifts that exception, but orders no
-   * class that has `ordered: false`.
+   * class that has `ordered: false`, and numbers no event. A listener with `transaction: false` must state it, unless its classes do.
    */
   readonly ordered?: boolean;
   /** Maximum events per claim, counted separately for ordered and unordered events; 1 to 1,000, default 100. */

@@ -1,6 +1,6 @@
 import type { EventDefinition, OnDead } from '../event/definition.js';
 import { type ResolvedDestination, WEBHOOK_LISTENERS } from './resolve-destination.js';
-import type { RouteTable, Routing } from './resolve-routing.js';
+import type { DeclaredListener, RouteTable, Routing } from './resolve-routing.js';
 
 /**
  * The destinations at which an event keeps its order, for the column `ordered_for`. Undefined if the class alone decides:
@@ -25,18 +25,24 @@ function isOrderedByDefault({ name, transport }: ResolvedDestination): boolean {
 }
 
 /** Decides whether a dead letter blocks its aggregate. The event is undefined if it cannot be read. */
-export type OnDeadRule = (
-  event: { readonly type: string | undefined; readonly sequence?: bigint | undefined } | undefined,
-) => OnDead;
+export type OnDeadRule = (event: { readonly type: string | undefined } | undefined) => OnDead;
 
-/** A listener without a transaction has an outside effect, such as a mail, which a rejected earlier one must not stop. */
-export function onDeadAt(
-  { recordsInInbox }: ResolvedDestination,
+/** The event's class decides. If no route names that class, the class that a listener or a background route takes does. */
+export function resolveOnDead(
   routes: Pick<RouteTable, 'definitionOf'>,
+  listeners: readonly DeclaredListener[],
 ): OnDeadRule {
+  const ofListeners = new Map<string, OnDead | undefined>();
+  for (const { accepted, isBackgroundRoute } of listeners) {
+    for (const { queuedType, definition } of accepted) {
+      // A background route queues an event as its sender has ordered it, whatever the route's class says.
+      const onDead = isBackgroundRoute && definition?.ordered === false ? 'skip' : definition?.onDead;
+      ofListeners.set(queuedType, ofListeners.get(queuedType) ?? onDead);
+    }
+  }
   return (event) => {
     if (event?.type === undefined) return 'block';
-    const chosen = routes.definitionOf(event.type)?.onDead;
-    return chosen ?? (recordsInInbox === false && event.sequence === undefined ? 'skip' : 'block');
+    const routed = routes.definitionOf(event.type);
+    return (routed === undefined ? ofListeners.get(event.type) : routed.onDead) ?? 'block';
   };
 }

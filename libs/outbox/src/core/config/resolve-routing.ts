@@ -18,10 +18,25 @@ import type {
 import { optionalFunction } from './option-checks.js';
 import { isListener, type ResolvedDestination, resolveDestination } from './resolve-destination.js';
 
+/** An event type that a listener or a background route takes. */
+export interface AcceptedType {
+  readonly type: string;
+  /** The type of its events in the outbox, which differs for a background route. */
+  readonly queuedType: string;
+  /** Undefined if the method names the type without a class. */
+  readonly definition: EventDefinition | undefined;
+}
+
 /** One `@OnOutboxEvent` method. */
 export interface DeclaredListener {
   readonly consumer: string;
+  /** The class that has the method. */
+  readonly owner: object;
+  readonly form: ListenerForm;
   readonly events: readonly EventClass[];
+  /** Empty for a background route that takes every type. */
+  readonly accepted: readonly AcceptedType[];
+  readonly hasSource: boolean;
   /** The classes of which the application's code gets instances. */
   readonly takenClasses: readonly EventClass[];
   /** `Class.method`, for messages. */

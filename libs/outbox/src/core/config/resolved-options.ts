@@ -5,9 +5,11 @@ import { wholeNumber } from '../support/options.js';
 import type { Transport } from '../transport/transport.js';
 import { type DispatcherOptions, type OutboxRootOptions, type Relay, resolveHooks } from './module-options.js';
 import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';
+import { type OnDeadRule, resolveOnDead } from './order.js';
 import { resolveRetention } from './resolve-retention.js';
 import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';
 import { resolveSchema, resolveTables } from './resolve-tables.js';
+import { requireStatedOrder } from './stated-order.js';
 
 /** Options with every default applied and every cross-check done. */
 export type ResolvedOptions = Readonly<ReturnType<typeof applyDefaults>>;
@@ -36,15 +38,19 @@ export function resolveOptions(
       'OutboxModule received no options. Pass at least { destinations, routes }. For listeners, { listeners: true } is enough.',
     );
   }
-  const resolved = applyDefaults(options, resolveRouting(options, discovered, listenerTransport));
+  const routing = resolveRouting(options, discovered, listenerTransport);
+  const listeners = [...(discovered?.listeners ?? []), ...(discovered?.unrouted ?? [])];
+  const resolved = applyDefaults(options, routing, resolveOnDead(routing.routes, listeners));
   checkBatchBytes(resolved);
   checkRelay(resolved);
+  requireStatedOrder(listeners, routing);
   return resolved;
 }
 
-function applyDefaults(options: OutboxRootOptions, routing: Routing) {
+function applyDefaults(options: OutboxRootOptions, routing: Routing, onDead: OnDeadRule) {
   return {
     ...routing,
+    onDead,
     schema: resolveSchema(options.schema),
     usesDefaultSchema: options.schema === undefined,
     tables: resolveTables(options.tables),

@@ -1,6 +1,5 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { onDeadAt } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
 import type { OutboxNames } from '../database/table-names.js';
@@ -82,7 +81,7 @@ export class DispatcherEngine {
         telemetry: telemetry.ofDestination(destination.name),
         hooks: destination.externalEndpoints ? externalHooks : hooks,
         owner,
-        onDead: onDeadAt(destination, options.routes),
+        onDead: options.onDead,
         random: systemRandom,
         onDelivered: (count) => meter.add(count),
       });

@@ -28,7 +28,7 @@ export interface EventDefinition {
   readonly parsed?: boolean | undefined;
   /** Undefined for the default: in order, but without a sequence. */
   readonly ordered: boolean | undefined;
-  /** Undefined if the destination decides. */
+  /** Undefined if the application has not said, which blocks. */
   readonly onDead: OnDead | undefined;
 }
 
@@ -145,10 +145,7 @@ export interface OutboxEventOptions<Key extends string = string> {
    * locks the aggregate's counter until the commit. `false` lets them run in parallel and overtake each other.
    */
   readonly ordered?: boolean;
-  /**
-   * Whether a dead letter blocks the later events of its aggregate: `block` or `skip`. If unset, it blocks, except at a
-   * listener with `transaction: false` while `ordered` is unset.
-   */
+  /** Whether a dead letter blocks the later events of its aggregate: `block` or `skip`; default `block`. */
   readonly onDead?: OnDead;
 }
 

@@ -3,7 +3,8 @@ import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { FeatureRoutes } from '../config/feature-routes.js';
 import type { OutboxRootOptions } from '../config/module-options.js';
-import type { DeclaredListener } from '../config/resolve-routing.js';
+import type { AcceptedType, DeclaredListener } from '../config/resolve-routing.js';
+import { type EventClass, findEventDefinition } from '../event/definition.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms, takenClassesOf } from '../inbox/discovery/describe-handler.js';
 import { findLostDeclarations, type LostDeclaration } from '../inbox/discovery/lost-declarations.js';
@@ -13,13 +14,14 @@ import {
   isImplemented,
   type ReplacedListener,
 } from '../inbox/discovery/replaced-listeners.js';
-import { findConsumer } from '../inbox/nest/inbox.decorator.js';
+import { type ConsumerDeclaration, findConsumer } from '../inbox/nest/inbox.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
+import { storedTypeOf } from '../inbox/routes/background-event.js';
 import { ConfigurationError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 
-interface FoundListener extends DeclaredListener, FormedListener {
+interface FoundListener extends DeclaredListener {
   readonly methodName: string;
 }
 
@@ -58,7 +60,7 @@ export class ListenerExplorer implements OnModuleInit {
     this.listeners = options?.listeners ? this.discover(options) : [];
     const declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
     this.unrouted = options?.listeners ? [] : declared;
-    this.forms = groupForms(declared);
+    this.forms = withRemoteOrder(groupForms(declared), this.listeners);
   }
 
   /** Rejects listeners from `useFactory` or `useValue` that their token does not declare: routes are already fixed. */
@@ -167,11 +169,16 @@ export class ListenerExplorer implements OnModuleInit {
       const declaration = findConsumer(method) ?? findConsumer(candidate);
       const isBackgroundRoute = Boolean(declaration?.background) && Reflect.hasMetadata(PATH_METADATA, method);
       if (declaration?.form === undefined || !(isInProcessHandler(method) || isBackgroundRoute)) return [];
+      const parameters = inboxParametersOf(candidate.prototype, name) ?? [];
       // A background route stores its events for its own destination, so nothing is routed to it.
-      const events = isBackgroundRoute
-        ? []
-        : (declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? []);
+      const events = isBackgroundRoute ? [] : (declaration.events ?? parameters);
       return {
+        owner: candidate,
+        accepted: acceptedTypesOf(declaration, parameters).map((one) => ({
+          ...one,
+          queuedType: isBackgroundRoute ? storedTypeOf(declaration.consumer, one.type) : one.type,
+        })),
+        hasSource: isBackgroundRoute && declaration.source !== undefined,
         takenClasses: isBackgroundRoute ? [] : takenClassesOf(candidate.prototype, name),
         consumer: declaration.consumer,
         form: declaration.form,
@@ -183,6 +190,36 @@ export class ListenerExplorer implements OnModuleInit {
       };
     });
   }
+}
+
+/** A type that `events` gives as text can have its class in a parameter. The inbox reports a class without `@OutboxEvent`. */
+function acceptedTypesOf(
+  { events }: ConsumerDeclaration,
+  parameters: readonly EventClass[],
+): Omit<AcceptedType, 'queuedType'>[] {
+  const known = parameters.flatMap((eventClass) => findEventDefinition(eventClass) ?? []);
+  return (events ?? parameters).flatMap((event) => {
+    const definition =
+      typeof event === 'string' ? known.find(({ type }) => type === event) : findEventDefinition(event);
+    const type = typeof event === 'string' ? event : definition?.type;
+    return type === undefined ? [] : { type, definition };
+  });
+}
+
+/** Adds the `ordered` of listeners in other processes, which an emit needs. Their other settings concern only their dispatcher. */
+function withRemoteOrder(
+  provided: ListenerExplorer['forms'],
+  listeners: readonly DeclaredListener[],
+): ListenerExplorer['forms'] {
+  const forms = new Map(provided);
+  for (const listener of listeners) {
+    const { ordered } = listener.form.settings;
+    const known = forms.get(listener.consumer) ?? [];
+    if (ordered === undefined || known.some(({ form }) => form.settings.ordered !== undefined)) continue;
+    const form = { ...listener.form, batch: undefined, settings: { ordered } };
+    forms.set(listener.consumer, [...known, { ...listener, form }]);
+  }
+  return forms;
 }
 
 /**

@@ -124,7 +124,6 @@ function toReapedDelivery(row: TextRow): ReapedDelivery {
     attempts: Number(text(row, 'attempts')),
     orderingKey: row[CLAIM_COLUMNS.orderingKey] ?? undefined,
     type: row[CLAIM_COLUMNS.type] ?? undefined,
-    ...(row[CLAIM_COLUMNS.sequence] != null && { sequence: BigInt(text(row, 'sequence')) }),
   };
 }
 

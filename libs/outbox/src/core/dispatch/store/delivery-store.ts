@@ -64,7 +64,6 @@ export interface ReapedDelivery {
   readonly attempts: number;
   readonly orderingKey: string | undefined;
   readonly type: string | undefined;
-  readonly sequence?: bigint;
 }
 
 /** Deliveries that a dispatcher holds under one token and one lease. */

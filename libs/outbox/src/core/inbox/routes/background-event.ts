@@ -92,7 +92,7 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
   const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
   return {
     destination: consumer,
-    type: fit(`${aggregateTypeOf(consumer)}.${event.type}`),
+    type: storedTypeOf(consumer, event.type),
     aggregateType: aggregateTypeOf(consumer),
     aggregateId: fit(aggregate ?? event.id),
     ordered: aggregate === undefined ? false : event.sequence !== undefined || undefined,
@@ -122,6 +122,11 @@ function toPayloadText(stored: object): string {
   const json = JSON.stringify(stored);
   const isSmall = Buffer.byteLength(json) <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json);
   return isSmall && !NUL_OR_SURROGATE.test(json) && isNestedWithin(json, MAX_DEPTH) ? json : JSON.stringify({ json });
+}
+
+/** The type of the outbox event that holds a received event. */
+export function storedTypeOf(consumer: string, type: string): string {
+  return fit(`${aggregateTypeOf(consumer)}.${type}`);
 }
 
 function aggregateTypeOf(consumer: string): string {
