@@ -1,6 +1,6 @@
 import { type Provider, type Type } from '@nestjs/common';
 import { CommandBus, CqrsModule, EventsHandler } from '@nestjs/cqrs';
-import { OutboxDispatcher, OutboxModule } from 'nestjs-transactional-outbox';
+import { OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { DurableHandler } from 'nestjs-transactional-outbox/cqrs';
 import { drain, makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -10,22 +10,15 @@ import { captureLog } from '../support/capture-log.js';
 import { ModuleHarness } from '../support/module-harness.js';
 
 type Names =
-  | 'AccountsModule'
-  | 'OpenAccount'
-  | 'MoneyDeposited'
-  | 'Deposits'
-  | 'InsertBalance'
-  | 'UpdateBalance'
-  | 'Mailer'
-  | 'SendReceipt';
+  'AccountsModule' | 'OpenAccount' | 'AccountClosed' | 'MoneyDeposited' | 'Deposits' | 'Mailer' | 'SendReceipt';
 const guide = await loadPageFiles<Record<Names, Type>>('guides/cqrs.md');
 const harness = new ModuleHarness();
 afterEach(() => harness.end());
 
 async function start(...providers: Provider[]) {
   const database = await harness.database();
-  await database.query(`create table accounts (id text); create table wallets (account_id text);
-    create table deposits (account_id text, cents int); create table balances (account_id text, cents int)`);
+  await database.query(`create table accounts (id text); create table wallets (account_id text, is_frozen boolean);
+    create table deposits (account_id text, cents int)`);
   const send = vi.fn();
   const app = await harness.start({
     imports: [
@@ -34,14 +27,7 @@ async function start(...providers: Provider[]) {
       CqrsModule,
       guide.AccountsModule,
     ],
-    providers: [
-      guide.Deposits,
-      guide.InsertBalance,
-      guide.UpdateBalance,
-      guide.SendReceipt,
-      { provide: guide.Mailer, useValue: { send } },
-      ...providers,
-    ],
+    providers: [guide.Deposits, guide.SendReceipt, { provide: guide.Mailer, useValue: { send } }, ...providers],
   });
   const openAndDeposit = async (id = 'a') => {
     await app.get(CommandBus).execute(new guide.OpenAccount(id));
@@ -52,13 +38,17 @@ async function start(...providers: Provider[]) {
 
 it('the read model has every update after a pause, even if the inserts fail at first', async () => {
   const { app, database, openAndDeposit } = await start();
-  for (let id = 0; id < 10; id += 1) await openAndDeposit(String(id));
-  await database.query('alter table balances add constraint closed check (false)');
+  const outbox = app.get(OutboxService);
+  for (let id = 0; id < 10; id += 1) {
+    await openAndDeposit(String(id));
+    await outbox.transaction(() => outbox.emit(new guide.AccountClosed(String(id))));
+  }
+  await database.query('alter table wallets add constraint closed check (false)');
   await app.get(OutboxDispatcher).drain();
-  await database.query('alter table balances drop constraint closed');
+  await database.query('alter table wallets drop constraint closed');
   await makeRetriesDue(app);
   await drain(app);
-  expect(await database.query('select cents from balances')).toEqual(Array(10).fill({ cents: 1250 }));
+  expect(await database.query('select is_frozen from wallets')).toEqual(Array(10).fill({ is_frozen: true }));
 });
 
 it('the mail handler reads the value object, and has no transaction', async () => {
