@@ -26,7 +26,7 @@ export async function openRabbitmq(prefix: string, cleanup: Cleanup): Promise<Ca
   });
   await channel.assertExchange(prefix, 'direct');
   for (const queue of placesOf(prefix)) {
-    await channel.assertQueue(queue);
+    await channel.assertQueue(queue, { arguments: { 'x-single-active-consumer': true } });
     await channel.bindQueue(queue, prefix, queue);
   }
   return { description: `RabbitMQ, at ${hostOf(url)}`, environment: { BROKER_URL: url } };

@@ -14,7 +14,7 @@ export function transportTo(destination: Destination, environment: Environment):
     routingKey: () => queue,
     topology: async (channel) => {
       await channel.assertExchange(exchange, 'direct');
-      await channel.assertQueue(queue);
+      await channel.assertQueue(queue, { arguments: { 'x-single-active-consumer': true } });
       await channel.bindQueue(queue, exchange, queue);
     },
     source: SOURCE,
