@@ -12,14 +12,14 @@ import { Faults, InventoryHandlers, ShippingHandlers } from '../brokers/shared/i
 import { inboxImports, orderPlaced, structured } from '../core/inbox/inbox-app.js';
 import { rabbitmq } from '../support/brokers.js';
 import { createMigratedDatabase } from '../support/database.js';
-import { openRabbitmqQueue } from '../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../support/rabbitmq-queue.js';
 import { AlwaysOkFilter, GLOBAL_JWT, STRICT_VALIDATION, skipHandlers, wrapResponses } from './enhancers.js';
 
 const PATIENCE = { timeout: 10_000 };
 
 /** Sends two events to two consumers. With a prefetch of 1, the second arrives only after the first is settled. */
 async function consume(providers: Provider[], prepare?: (service: INestMicroservice) => void) {
-  const [database, queue] = await Promise.all([createMigratedDatabase(), openRabbitmqQueue()]);
+  const [database, queue] = await Promise.all([createMigratedDatabase(), openRabbitmqQueue(ORDERED_QUEUE)]);
   const module = await Test.createTestingModule({
     imports: inboxImports(database, {
       inbox: { parkAfter: 2, redeliveryBaseMs: 20, redeliveryCapMs: 50 },
@@ -34,7 +34,7 @@ async function consume(providers: Provider[], prepare?: (service: INestMicroserv
     options: {
       urls: [rabbitmq.url],
       queue: queue.name,
-      queueOptions: { durable: false },
+      queueOptions: ORDERED_QUEUE,
       noAck: false,
       prefetchCount: 1,
       deserializer: new CloudEventDeserializer(),

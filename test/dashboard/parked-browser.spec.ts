@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { rabbitmq } from '../support/brokers.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
 import { step } from '../support/outbox-app.js';
-import { openRabbitmqQueue } from '../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../support/rabbitmq-queue.js';
 import { confirm, lookAgain, openPage } from './browser-scene.js';
 import { PLATFORMS, startDashboardApp } from './dashboard-app.js';
 import { startReverseProxy } from './reverse-proxy.js';
@@ -29,10 +29,10 @@ class StockModule {}
 
 describe.skipIf(mayLackChromium || rabbitmq.mayLack)('a message that a RabbitMQ consumer has parked', () => {
   it.each(PLATFORMS)('is shown and redriven on %s behind a proxy', { timeout: 120_000 }, async (platform) => {
-    const queue = await openRabbitmqQueue();
+    const queue = await openRabbitmqQueue(ORDERED_QUEUE);
     onTestFinished(() => queue.close());
     const transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
-    const options = { urls: [rabbitmq.url], queue: queue.name, queueOptions: { durable: false }, noAck: false };
+    const options = { urls: [rabbitmq.url], queue: queue.name, queueOptions: ORDERED_QUEUE, noAck: false };
     const app = await startDashboardApp({
       platform,
       destinations: { broker: { transport } },

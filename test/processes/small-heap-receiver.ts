@@ -75,7 +75,7 @@ class Orders {
 @Controller()
 class Queue {
   @EventPattern<string[]>(['class-validator', 'zod', 'valibot'])
-  @Inbox('broker')
+  @Inbox('broker', { ordered: true })
   fromBroker(@Order _order: object): string {
     return 'applied';
   }

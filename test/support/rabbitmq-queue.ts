@@ -2,6 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { type Channel, connect, type Options } from 'amqplib';
 import { rabbitmq } from './brokers.js';
 
+/** The options of a durable queue that keeps the order across processes. */
+export const ORDERED_QUEUE = { durable: true, arguments: { 'x-single-active-consumer': true } };
+
 /** An exchange and a queue of a test's own, with one name; the queue takes `order.*`. */
 export interface RabbitmqQueue {
   readonly name: string;

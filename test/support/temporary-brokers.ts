@@ -7,7 +7,7 @@ import { CloudEventDeserializer, type Transport } from 'nestjs-transactional-out
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { onTestFinished } from 'vitest';
 import { nats, rabbitmq, redis } from './brokers.js';
-import { openRabbitmqQueue } from './rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from './rabbitmq-queue.js';
 
 /** Both ends of one queue or stream. */
 export interface Broker {
@@ -17,10 +17,16 @@ export interface Broker {
 
 /** Opens a queue that is deleted after the test. */
 export async function temporaryRabbitmqQueue(): Promise<Broker> {
-  const queue = await openRabbitmqQueue({ durable: true });
+  const queue = await openRabbitmqQueue(ORDERED_QUEUE);
   onTestFinished(() => queue.close());
   await queue.channel.bindQueue(queue.name, queue.name, '#');
-  const options = { urls: [rabbitmq.url], queue: queue.name, noAck: false, deserializer: new CloudEventDeserializer() };
+  const options = {
+    urls: [rabbitmq.url],
+    queue: queue.name,
+    queueOptions: ORDERED_QUEUE,
+    noAck: false,
+    deserializer: new CloudEventDeserializer(),
+  };
   return {
     transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' }),
     server: { transport: NestTransport.RMQ, options },

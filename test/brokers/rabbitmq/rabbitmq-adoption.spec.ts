@@ -11,7 +11,7 @@ import { closedAfterTest } from '../shared/server-harness.js';
 describe.skipIf(rabbitmq.mayLack)('a RabbitMQ service with ordinary handlers', () => {
   it('adopts the inbox as the page says, and loses nothing in a failure, an outage and a restart', async () => {
     const queue = await openRabbitmq();
-    const options = { urls: [rabbitmq.url], queue: queue.place };
+    const options = { urls: [rabbitmq.url], queue: queue.place, queueOptions: queue.queueOptions };
     const { AcknowledgeGuard } = await loadExample<{ AcknowledgeGuard: Type<CanActivate> }>(
       'transports/rabbitmq.md',
       'Handlers without the inbox',

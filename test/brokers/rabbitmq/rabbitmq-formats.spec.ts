@@ -97,7 +97,7 @@ describe.skipIf(rabbitmq.mayLack)('Nest packets on RabbitMQ', () => {
 
   it('an unchanged Nest consumer gets each payload', async () => {
     const queue = await openRabbitmq();
-    const options = { urls: [rabbitmq.url], queue: queue.place };
+    const options = { urls: [rabbitmq.url], queue: queue.place, queueOptions: queue.queueOptions };
     const received = await startPlainConsumer({ transport: NestTransport.RMQ, options }, 'order.placed');
     const payloads = [{ id: 1, data: 'a' }, 'text', null];
     for (const payload of payloads) await publish(senderTo(queue, NEST), { payload });

@@ -24,7 +24,7 @@ async function openPage({ keepsExchange = false } = {}) {
       ? code.replace(/exchange: '',\s+routingKey: .*/, `exchange: '${queue.place}',`)
       : code.replace("'shipping'", `'${queue.place}'`),
   );
-  const options = { urls: [rabbitmq.url], queue: queue.place };
+  const options = { urls: [rabbitmq.url], queue: queue.place, queueOptions: queue.queueOptions };
   const client = closedAfterTest(new ClientRMQ(options));
   const emit = (data: object, eventId?: string) => lastValueFrom(client.emit('order.step', { ...data, eventId }));
   return { ...page, queue, emit, server: { transport: NestTransport.RMQ as const, options } };

@@ -52,14 +52,14 @@ export function controller(name: string, ...decorators: MethodDecorator[]) {
   return Object.assign(Handlers, { work });
 }
 
-/** A controller that has the same name as its consumer. */
+/** A controller that has the same name as its consumer. It states `ordered`, which a standard SQS queue requires. */
 export function inboxController(
   name: string,
   subscription: MethodDecorator,
   options: Parameters<typeof Inbox>[1] = PLACED,
   ...others: MethodDecorator[]
 ) {
-  return controller(name, Inbox(name, options), subscription, ...others);
+  return controller(name, Inbox(name, { ordered: true, ...options }), subscription, ...others);
 }
 
 export async function publish(

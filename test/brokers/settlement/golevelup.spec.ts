@@ -64,7 +64,7 @@ describe.skipIf(rabbitmq.mayLack)('a golevelup consumer', () => {
           .on('error', () => undefined)
           .checkQueue(`${queue.place}-missing`)
           .catch(() => undefined);
-      await queue.channel.assertQueue(queue.place);
+      await queue.channel.assertQueue(queue.place, queue.queueOptions);
       await expect.poll(health).toMatchObject({ status: 'down' });
       expect(logged(/^error: RabbitMQ subscription lost/)).toEqual([expect.stringContaining(queue.place)]);
       connection.managedConnection.reconnect();

@@ -6,6 +6,7 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { ORDERED_QUEUE } from '../../support/rabbitmq-queue.js';
 import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
 import { openRabbitmq } from './queues.js';
 
@@ -95,7 +96,11 @@ describe('a failing @MessagePattern handler', () => {
     ['TCP', false, async () => ({ host: '127.0.0.1', port: await findFreePort(), deserializer: UNCHANGED })],
     ['REDIS', redis.mayLack, async () => ({ host, port: Number(port) })],
     ['NATS', nats.mayLack, async () => ({ servers: [nats.url] })],
-    ['RMQ', rabbitmq.mayLack, async () => ({ urls: [rabbitmq.url], queue: (await openRabbitmq()).place })],
+    [
+      'RMQ',
+      rabbitmq.mayLack,
+      async () => ({ urls: [rabbitmq.url], queue: (await openRabbitmq()).place, queueOptions: ORDERED_QUEUE }),
+    ],
   ] as const;
 
   for (const [index, [name, mayLack, address]] of SERVERS.entries()) {
@@ -134,7 +139,7 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     );
     const client = ClientProxyFactory.create({
       transport: Transport.RMQ,
-      options: { urls: [rabbitmq.url], queue: queue.place },
+      options: { urls: [rabbitmq.url], queue: queue.place, queueOptions: queue.queueOptions },
     });
     onTestFinished(() => client.close());
     for (const type of ['thumbnail', 'order.placed'])

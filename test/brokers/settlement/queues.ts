@@ -16,14 +16,14 @@ import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { onTestFinished } from 'vitest';
 import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
-import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { startLocalFauxqs } from '../../support/sqs-emulators.js';
 import { temporaryRedisName } from '../../support/temporary-brokers.js';
 import { closedAfterTest, SQS_ACCOUNT } from '../shared/server-harness.js';
 import type { Queue } from './consumer.js';
 
 export async function openRabbitmq(routingKey?: () => string, encode?: EventEncoder) {
-  const queue = closedAfterTest(await openRabbitmqQueue({ durable: true }));
+  const queue = closedAfterTest(await openRabbitmqQueue(ORDERED_QUEUE));
   const { name, channel } = queue;
   // With `wildcards`, Nest declares the exchange as durable.
   await channel.deleteExchange(name);
@@ -41,12 +41,14 @@ export async function openRabbitmq(routingKey?: () => string, encode?: EventEnco
       }),
     ),
     place: name,
+    queueOptions: ORDERED_QUEUE,
     pattern: 'order.placed',
     consumer: (options = {}): MicroserviceOptions => ({
       transport: NestTransport.RMQ,
       options: {
         urls: [rabbitmq.url],
         queue: name,
+        queueOptions: ORDERED_QUEUE,
         noAck: false,
         deserializer: new CloudEventDeserializer(),
         ...options,
@@ -60,7 +62,12 @@ export async function openRabbitmq(routingKey?: () => string, encode?: EventEnco
 export async function openGolevelup() {
   const queue = await openRabbitmq();
   const subscribe = (options = {}) =>
-    RabbitSubscribe({ queue: queue.place, allowNonJsonMessages: true, ...options }) as MethodDecorator;
+    RabbitSubscribe({
+      queue: queue.place,
+      queueOptions: ORDERED_QUEUE,
+      allowNonJsonMessages: true,
+      ...options,
+    }) as MethodDecorator;
   return {
     ...queue,
     subscribe,

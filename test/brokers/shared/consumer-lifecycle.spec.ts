@@ -10,7 +10,7 @@ import { rabbitmq } from '../../support/brokers.js';
 import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { shutOut } from '../../support/database-access.js';
-import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 
 const PATIENT = { timeout: 15_000 };
 const EVENT = { specversion: '1.0', id: 'e1', source: '/orders', type: 'order.placed', data: {} };
@@ -26,7 +26,7 @@ async function createHybrid(handle = async (): Promise<void> => undefined, inbox
     }
   }
   const database = await createMigratedDatabase();
-  const queue = await openRabbitmqQueue({ durable: true });
+  const queue = await openRabbitmqQueue(ORDERED_QUEUE);
   queue.channel.sendToQueue(queue.name, Buffer.from(JSON.stringify(EVENT)));
   const module = await Test.createTestingModule({
     imports: inboxImports(database, { inbox, imports: [TerminusModule] }),
@@ -34,7 +34,13 @@ async function createHybrid(handle = async (): Promise<void> => undefined, inbox
     providers: [InboxHealthIndicator],
   }).compile();
   const app = module.createNestApplication();
-  const options = { urls: [rabbitmq.url], queue: queue.name, noAck: false, deserializer: new CloudEventDeserializer() };
+  const options = {
+    urls: [rabbitmq.url],
+    queue: queue.name,
+    queueOptions: ORDERED_QUEUE,
+    noAck: false,
+    deserializer: new CloudEventDeserializer(),
+  };
   app.connectMicroservice({ transport: Transport.RMQ, options });
   onTestFinished(async () => {
     await app.close();

@@ -39,13 +39,13 @@ async function openSystem() {
     @Controller()
     class Handlers {
       @EventPattern<string>('first')
-      @Inbox('first')
+      @Inbox('first', { ordered: true })
       first(@InboxEnvelope() { id }: ReceivedEvent) {
         return handle(id);
       }
 
       @EventPattern<string>('second')
-      @Inbox('second', { dataSource: SECOND })
+      @Inbox('second', { dataSource: SECOND, ordered: true })
       second(@InboxEnvelope() { id }: ReceivedEvent) {
         return handle(id);
       }

@@ -22,7 +22,7 @@ import {
 } from '../../core/inbox/inbox-app.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { rabbitmq } from '../../support/brokers.js';
-import { openRabbitmqQueue, type RabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue, type RabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { HttpOnlyFilter } from './http-only-filter.js';
 
 const PATIENT = { timeout: 15_000 };
@@ -75,7 +75,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
     let inbox: InboxApp;
     let transport: RabbitmqTransport;
     beforeAll(async () => {
-      queue = await openRabbitmqQueue();
+      queue = await openRabbitmqQueue(ORDERED_QUEUE);
       transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
       inbox = await startInboxApp({
         platform,
@@ -99,7 +99,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
         options: {
           urls: [rabbitmq.url],
           queue: queue.name,
-          queueOptions: { durable: false },
+          queueOptions: ORDERED_QUEUE,
           noAck: false,
           deserializer: new CloudEventDeserializer(),
         },
@@ -145,7 +145,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
       const { ClientProxyFactory } = await import('@nestjs/microservices');
       const client = ClientProxyFactory.create({
         transport: Transport.RMQ,
-        options: { urls: [rabbitmq.url], queue: queue.name, queueOptions: { durable: false } },
+        options: { urls: [rabbitmq.url], queue: queue.name, queueOptions: ORDERED_QUEUE },
       });
       const values: unknown[] = [];
       const proxy = new ClientProxyTransport({ client: recording(client, values), method: 'send' });

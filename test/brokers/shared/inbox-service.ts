@@ -21,6 +21,9 @@ import { HttpOnlyFilter } from './http-only-filter.js';
 /** Under which the brokers bring the events: their type, or the topic of their aggregate. */
 const PATTERNS = ['order.placed', 'outbox.event.order', 'unreadable'];
 
+/** These handlers also run on queues that keep no order across processes. */
+const ORDERED = { ordered: true };
+
 /** Makes handlers fail as often as a test says. */
 @Injectable()
 export class Faults {
@@ -44,7 +47,7 @@ export class Faults {
 export class ShippingHandlers {
   constructor(private readonly faults: Faults) {}
 
-  @Inbox('shipping')
+  @Inbox('shipping', ORDERED)
   @EventPattern<string[]>(PATTERNS)
   async onPlaced(
     @InboxEvent(OrderPlaced, Specimen) event: OrderPlaced,
@@ -59,7 +62,7 @@ export class ShippingHandlers {
 export class InventoryHandlers {
   constructor(private readonly faults: Faults) {}
 
-  @Inbox('inventory')
+  @Inbox('inventory', ORDERED)
   @EventPattern<string[]>(PATTERNS)
   async onPlaced(
     @InboxEvent(OrderPlaced, Specimen) event: OrderPlaced,
@@ -76,7 +79,7 @@ export class InventoryHandlers {
 export class RequestHandlers {
   constructor(private readonly faults: Faults) {}
 
-  @Inbox('asked', { keepResult: true })
+  @Inbox('asked', { ...ORDERED, keepResult: true })
   @MessagePattern('order.asked')
   async onAsked(@InboxTransaction() manager: EntityManager): Promise<{ shipped: boolean }> {
     await manager.insert(Shipment, { orderId: 'asked', consumer: 'asked' });

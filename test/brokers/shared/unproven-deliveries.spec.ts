@@ -89,8 +89,8 @@ describe('ClientProxyTransport without "method"', () => {
   it.skipIf(rabbitmq.mayLack).each([false, undefined])(
     'stores a persistent message for a record whose "persistent" is %s',
     async (persistent) => {
-      const { place, channel } = await openRabbitmq();
-      const client = closedAfterTest(rmqClient({ urls: [rabbitmq.url], queue: place }));
+      const { place, channel, queueOptions } = await openRabbitmq();
+      const client = closedAfterTest(rmqClient({ urls: [rabbitmq.url], queue: place, queueOptions }));
       const options: object = { persistent, priority: 3 };
       const transport = new ClientProxyTransport({
         client,

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vit
 import { resolveRoutes } from '../../../libs/outbox/src/core/config/resolve-routing.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { rabbitmq } from '../../support/brokers.js';
-import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { type InboxApp, startInboxApp } from '../inbox/inbox-app.js';
 
 @OutboxEvent('priced', { aggregate: 'item' })
@@ -127,7 +127,7 @@ it("the start fails if a handler's only class is above version 1 and has no upca
 });
 
 it.skipIf(rabbitmq.mayLack)('a broker keeps an unknown version until a consumer for it is deployed', async () => {
-  const queue = await openRabbitmqQueue();
+  const queue = await openRabbitmqQueue(ORDERED_QUEUE);
   onTestFinished(() => queue.close());
   const seen: object[] = [];
   const deploy = (eventClass: EventClass) => {
@@ -139,7 +139,7 @@ it.skipIf(rabbitmq.mayLack)('a broker keeps an unknown version until a consumer 
         seen.push(described(event));
       }
     }
-    const options = { urls: [rabbitmq.url], queue: queue.name, queueOptions: { durable: false }, noAck: false };
+    const options = { urls: [rabbitmq.url], queue: queue.name, queueOptions: ORDERED_QUEUE, noAck: false };
     return startInboxMicroservice({ transport: Transport.RMQ, options }, { parkAfter: 1 }, [Consumer]);
   };
   const event = { specversion: '1.0', id: 'e1', source: '/a', type: 'priced', dataversion: 2, data: { cents: 2 } };

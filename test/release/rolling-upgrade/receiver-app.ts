@@ -32,13 +32,13 @@ class Steps {
   }
 
   @EventPattern<string>(CLOUD_QUEUE)
-  @Inbox('cloud')
+  @Inbox('cloud', { ordered: true })
   asCloudEvent(@InboxEnvelope() event: ReceivedEvent): Promise<void> {
     return this.book('cloud', event);
   }
 
   @EventPattern<string>('order.changed')
-  @Inbox('nest', { events: ['order.changed'] })
+  @Inbox('nest', { events: ['order.changed'], ordered: true })
   asNestMessage(@InboxEnvelope() event: ReceivedEvent): Promise<void> {
     return this.book('nest', event);
   }

@@ -93,7 +93,7 @@ describe('a message that kills the process', { timeout: 180_000 }, () => {
     afterAll(() => server.stop());
 
     async function openQueue(type = 'quorum'): Promise<Queue> {
-      const queueOptions = { durable: true, arguments: { 'x-queue-type': type } };
+      const queueOptions = { durable: true, arguments: { 'x-queue-type': type, 'x-single-active-consumer': true } };
       const { name } = closedAfterTest(await openRabbitmqQueue(queueOptions, server.url));
       return {
         broker: 'rabbitmq',

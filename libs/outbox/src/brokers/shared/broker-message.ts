@@ -9,6 +9,7 @@ import { readMessage } from '../../formats/read-message.js';
 import { readWithSource } from '../../formats/read-with-source.js';
 import type { AggregateQueues } from './aggregate-queues.js';
 import type { Routing } from './routing/routing.js';
+import type { UnorderedQueue } from './unordered-queue.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
 export const HANDOVER_MS = 5000;
@@ -106,6 +107,9 @@ export interface BrokerAdapter {
 
   /** Describes a setting with which the server would lose messages. */
   findUnsafeSetting?(server: object): string | undefined;
+
+  /** Describes the server's queue if it is known to keep no order across processes. */
+  findUnorderedQueue?(server: object): UnorderedQueue | undefined;
 
   /** Says what the safe setting demands of the server's handlers without the inbox, which the text calls "they". */
   adviseOtherHandlers?(server: object): string | undefined;
@@ -206,6 +210,8 @@ export const settlingAdapter: BrokerAdapter = {
   attach(server, guarded) {
     if (reportsHealth(server)) guarded.reportHealth(server.constructor.name, () => server.health());
   },
+
+  findUnorderedQueue: (server: { readonly unorderedQueue?: UnorderedQueue }) => server.unorderedQueue,
 };
 
 function isSettlingContext(context: object): context is SettlingContext {

@@ -12,8 +12,9 @@ import { RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from '../../shared/routing/routing.js';
 import type { Channel } from './inbox-channel.js';
 import { handlersOfOversized, type Packet, patternText, type SelectingServer } from './oversized-message.js';
+import { findUnorderedDeclaration } from './queue-declaration.js';
 import { MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
-import { keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
+import { declaresQueue, keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
 
 const WILDCARD = /[*#]/;
 
@@ -50,6 +51,11 @@ export const rabbitmqAdapter: BrokerAdapter = {
   findUnsafeSetting(server) {
     if (!isRabbitmqServer(server) || server.noAck === false) return undefined;
     return 'the RabbitMQ server of this application acknowledges messages automatically ("noAck" is true, the default in Nest), so an event whose handler fails would be lost. Set "noAck: false" in its options.';
+  },
+
+  findUnorderedQueue(server) {
+    if (!isRabbitmqServer(server) || !declaresQueue(server)) return undefined;
+    return findUnorderedDeclaration(server.queue, server.options.queueOptions ?? {});
   },
 
   adviseOtherHandlers(server) {

@@ -4,6 +4,7 @@ import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
 import type { Channel } from './inbox-channel.js';
+import type { QueueDeclaration } from './queue-declaration.js';
 import { prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
@@ -18,7 +19,7 @@ export interface SubscribingServer {
   readonly queue: string;
   readonly options: {
     readonly noAssert?: boolean;
-    readonly queueOptions?: { readonly noAssert?: boolean };
+    readonly queueOptions?: QueueDeclaration & { readonly noAssert?: boolean };
     readonly prefetchCount?: number;
   };
   readonly server: { readonly connection?: Connection } | null;
@@ -72,8 +73,7 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
     if (!(await untilDatabaseIsBack(guarded, closed))) return undefined;
     try {
       // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
-      const { noAssert = server.options.queueOptions?.noAssert } = server.options;
-      if (noAssert && server.queue !== '') await channel.checkQueue(server.queue);
+      if (!declaresQueue(server)) await channel.checkQueue(server.queue);
       const result = await setUp(...args);
       problem = undefined;
       return result;
@@ -82,6 +82,10 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
       return undefined;
     }
   });
+}
+
+export function declaresQueue({ queue, options }: SubscribingServer): boolean {
+  return queue === '' || !(options.noAssert ?? options.queueOptions?.noAssert);
 }
 
 /** The connection manager then reconnects. @param earlier a previous call, which may still be closing this connection. */

@@ -4,7 +4,24 @@ import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discov
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { describeUnstatedOrder } from '../../shared/unordered-queue.js';
+import { findUnorderedDeclaration, type QueueDeclaration } from '../consumer/queue-declaration.js';
 import type { ConsumingConnection } from './subscription-watch.js';
+
+/** An entry of `queues` in the options of golevelup's module. */
+interface ConfiguredQueue {
+  readonly name: string;
+  readonly createQueueIfNotExists?: boolean | undefined;
+  readonly options?: QueueDeclaration | undefined;
+}
+
+interface ConsumedQueue {
+  readonly name: string;
+  /** Undefined if golevelup does not declare the queue. */
+  readonly declaration: QueueDeclaration | undefined;
+}
+
+type SubscriberSettings = GolevelupHandler & Pick<ConfiguredQueue, 'createQueueIfNotExists'>;
 
 /** The members of golevelup's `AmqpConnection` that are used here. */
 interface AmqpConnection extends ConsumingConnection {
@@ -12,7 +29,7 @@ interface AmqpConnection extends ConsumingConnection {
     readonly name: string;
     readonly registerHandlers?: boolean;
     readonly enableControllerDiscovery?: boolean;
-    readonly queues?: readonly { readonly name: string; readonly options?: GolevelupHandler['queueOptions'] }[];
+    readonly queues?: readonly ConfiguredQueue[];
     readonly defaultHandler: string;
     readonly handlers: Readonly<Record<string, GolevelupHandler | readonly GolevelupHandler[]>>;
     readonly defaultSubscribeErrorBehavior: string;
@@ -21,7 +38,7 @@ interface AmqpConnection extends ConsumingConnection {
 }
 
 /**
- * Refuses `@RabbitSubscribe` handlers whose settings would lose messages, or deliver one without end.
+ * Refuses `@RabbitSubscribe` handlers whose settings would lose or reorder messages, or deliver one without end.
  *
  * @throws ConfigurationError
  */
@@ -41,15 +58,28 @@ function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnectio
           .filter((problem) => problem !== undefined)
           .map((problem) => `${where} ${problem}`),
   );
-  return [...new Set([...problems, ...connections.flatMap((connection) => findSharedQueues(handlers, connection))])];
+  const ofQueues = connections.flatMap((connection) => [
+    ...findSharedQueues(handlers, connection),
+    ...findUnstatedOrder(handlers, connection),
+  ]);
+  return [...new Set([...problems, ...ofQueues])];
+}
+
+function findUnstatedOrder(handlers: InboxHandlers, connection: AmqpConnection): string[] {
+  return handlers.all.flatMap(({ method, handler }) =>
+    queuesOf(method, connection).flatMap(({ name, declaration }) => {
+      const queue = declaration && findUnorderedDeclaration(name, declaration);
+      return queue === undefined ? [] : describeUnstatedOrder(queue, [handler]);
+    }),
+  );
 }
 
 /** RabbitMQ gives each message to one of a queue's consumers, so only inbox handlers of the same types may share one. */
 function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): string[] {
   return handlers.all.flatMap(({ method, handler }) =>
-    queuesOf(method, connection).flatMap((queue) => {
+    queuesOf(method, connection).flatMap(({ name: queue }) => {
       const rival = handlers.methods
-        .filter((other) => queuesOf(other, connection).includes(queue))
+        .filter((other) => queuesOf(other, connection).some(({ name }) => name === queue))
         .find((other) => !other.isGuarded || !isDeepStrictEqual(handlers.require(other).types, handler.types));
       if (rival === undefined) return [];
       return `${[method.where, rival.where].sort().join(' and ')} share the queue "${queue}", and RabbitMQ gives each message to only one of them, whatever their routing keys. Give each method its own queue.`;
@@ -58,15 +88,20 @@ function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): 
 }
 
 /** The named queues that golevelup consumes for a method. Streams are omitted, because each consumer reads all of a stream. */
-function queuesOf({ golevelup, isOfController }: HandlerMethod, connection: AmqpConnection): string[] {
+function queuesOf({ golevelup, isOfController }: HandlerMethod, connection: AmqpConnection): ConsumedQueue[] {
   const { registerHandlers, enableControllerDiscovery, queues = [] } = connection.configuration;
   if (golevelup === undefined || !registerHandlers || (isOfController && !enableControllerDiscovery)) return [];
-  return settingsOf(golevelup, connection).flatMap(({ queue, queueOptions }) => {
-    const declarations = [queueOptions, queues.find(({ name }) => name === queue)?.options];
+  return settingsOf(golevelup, connection).flatMap(({ queue, queueOptions, createQueueIfNotExists }) => {
+    const uses: ConfiguredQueue[] = [
+      { name: queue ?? '', options: queueOptions, createQueueIfNotExists },
+      ...queues.filter(({ name }) => name === queue),
+    ];
     const isStream =
-      declarations.some((options) => options?.arguments?.['x-queue-type'] === 'stream') ||
+      uses.some(({ options }) => options?.arguments?.['x-queue-type'] === 'stream') ||
       queueOptions?.consumerOptions?.arguments?.['x-stream-offset'] !== undefined;
-    return queue && !isStream ? [queue] : [];
+    // RabbitMQ refuses a second declaration that differs, so the first one decides.
+    const declaring = uses.find((one) => one.createQueueIfNotExists !== false);
+    return queue && !isStream ? [{ name: queue, declaration: declaring && (declaring.options ?? {}) }] : [];
   });
 }
 
@@ -86,7 +121,7 @@ function isConnection(instance: unknown): instance is AmqpConnection {
 }
 
 /** Merges the connection's defaults, the decorator's options and the named handler options, as golevelup does. */
-function settingsOf(handler: GolevelupHandler, { configuration }: AmqpConnection): GolevelupHandler[] {
+function settingsOf(handler: GolevelupHandler, { configuration }: AmqpConnection): SubscriberSettings[] {
   if (handler.connection !== undefined && handler.connection !== configuration.name) return [];
   const { defaultSubscribeErrorBehavior: errorBehavior, deserializer } = configuration;
   const name = handler.name || configuration.defaultHandler;

@@ -17,11 +17,13 @@ import { ConfigurationError } from '../../../core/support/errors.js';
 import { AggregateQueues } from '../aggregate-queues.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { joinHandlers, type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
-import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
+import { RoutingCheck, type Subscription } from '../routing/routing-check.js';
 import { SkippedTypes } from '../routing/skipped-types.js';
+import type { UnorderedQueue } from '../unordered-queue.js';
 import { MessageHandlerGroup, type NestHandler } from './message-handler-group.js';
 import { microserviceServers } from './server-registry.js';
 import { adviceForOtherHandlers, findUnsafeSettings } from './server-settings.js';
+import { type QueueServer, refuseUnstatedOrder } from './stated-order.js';
 
 /** The members of Nest's `Server` that are used here, and the optional ones of the library's servers. */
 interface MicroserviceServer {
@@ -98,7 +100,7 @@ function describeProviders({ guardedMethods, methods }: InboxHandlers): string[]
  * and after its interceptors. Events go through a RetryLoop, and requests through a BrokerRequest. A message for a
  * `@MessagePattern` handler is a request only if a caller waits for the reply, and so can retry.
  */
-class SupervisedServer implements RoutedServer {
+class SupervisedServer implements QueueServer {
   subscriptions: Registration[] = [];
   routing: Routing | undefined;
   readonly routesByType: boolean;
@@ -126,6 +128,14 @@ class SupervisedServer implements RoutedServer {
   ) {
     this.routesByType = server.attachSupervisor !== undefined;
     this.check = new RoutingCheck(this, allServers, handlers);
+  }
+
+  get transportId(): unknown {
+    return this.server.transportId;
+  }
+
+  get unorderedQueue(): UnorderedQueue | undefined {
+    return this.adapters.flatMap((adapter) => adapter.findUnorderedQueue?.(this.server) ?? [])[0];
   }
 
   /** Has no effect on Nest's servers. */
@@ -171,9 +181,12 @@ class SupervisedServer implements RoutedServer {
       const problems = [...unsafe, ...describeProviders(this.handlers), ...this.replacements];
       if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
       // The library's servers verify the patterns when they have connected.
-      if (this.routing === undefined || this.routesByType) return listen(...args);
+      const verifiesPatterns = this.routing !== undefined && !this.routesByType;
+      if (!verifiesPatterns && !this.allServers.some(({ unorderedQueue }) => unorderedQueue)) return listen(...args);
       const [callback] = args;
-      return this.check.verify().then(() => listen(...args), callback);
+      return refuseUnstatedOrder(this.allServers, this.handlers)
+        .then(() => (verifiesPatterns ? this.check.verify() : undefined))
+        .then(() => listen(...args), callback);
     });
   }
 

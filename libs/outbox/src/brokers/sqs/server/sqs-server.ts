@@ -16,6 +16,7 @@ import {
   SERVER_OPTION_NAMES,
 } from '../../shared/message-server/message-server-options.js';
 import type { Activity } from '../../shared/message-server/server-activities.js';
+import type { UnorderedQueue } from '../../shared/unordered-queue.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../sqs-transport-options.js';
 
 /** The queue, concurrency and polling of SqsServer. */
@@ -73,6 +74,15 @@ export class SqsServer extends MessageServer {
       max: MAX_VISIBILITY_SECONDS,
     });
     this.waitSeconds = requireWhole('SqsServer', 'waitSeconds', options.waitSeconds ?? 20, { min: 0, max: 20 });
+  }
+
+  /** @internal InboxModule reads it before the server listens. */
+  get unorderedQueue(): UnorderedQueue | undefined {
+    if (this.isFifo) return undefined;
+    return {
+      description: `the standard SQS queue "${this.queue}", which delivers messages in any order, even to one process`,
+      remedy: 'To keep the order, move to a FIFO queue.',
+    };
   }
 
   unwrap<T>(): T {

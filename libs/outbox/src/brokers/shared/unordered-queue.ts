@@ -1,0 +1,28 @@
+import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
+
+/** A queue that can give the events of one aggregate to several processes at once. */
+export interface UnorderedQueue {
+  /** Continues "can get ordered events from". */
+  readonly description: string;
+  /** The sentence that says how to get a queue that keeps the order. */
+  readonly remedy: string;
+}
+
+/** Describes the handlers of the queue that must state `ordered`, and have not. Empty if there are none. */
+export function describeUnstatedOrder(queue: UnorderedQueue, handlers: readonly GuardedHandler[]): string[] {
+  const names = new Set(handlers.filter(mustStateOrder).map(({ where }) => where));
+  if (names.size === 0) return [];
+  return [
+    `${[...names].join(', ')} can get ordered events from ${queue.description}, so an aggregate's events can be applied out of order. State "ordered" in the options of @Inbox or @InboxConsumer. "ordered: true" needs no other change: each process runs an aggregate's events in the order in which it receives them, but two processes, as in a rolling deployment, do not wait for each other. "ordered: false" runs them in any order. ${queue.remedy}`,
+  ];
+}
+
+/** Only a source knows whether its events are ordered. */
+function mustStateOrder({ ordered, source, types, knownClasses = [] }: GuardedHandler): boolean {
+  if (ordered !== undefined || source !== undefined) return false;
+  const mayBeOrdered = (type: string): boolean => {
+    const classes = knownClasses.filter((one) => one.type === type);
+    return classes.length === 0 || classes.some((one) => one.ordered !== false);
+  };
+  return types === undefined || [...types].some(mayBeOrdered);
+}
