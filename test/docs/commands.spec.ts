@@ -13,6 +13,8 @@ const commands = codeBlocks('sh')
   .filter(({ place, text }) => !place.includes('changing-listeners.md') && !/search-index|STAGING_URL/.test(text))
   // webhooks/guide.spec.ts runs the one that needs WebhooksModule.
   .filter(({ text }) => !text.includes('customer-webhooks-fan-out'))
+  // brokers/rabbitmq/new-queue.ts runs those that need a RabbitMQ destination.
+  .filter(({ place }) => !place.includes('transports/rabbitmq.md'))
   // operations/outputs.spec.ts runs those that are followed by their output.
   .filter((block) => outputOf(block) === undefined)
   .flatMap(({ place, text }) =>

@@ -16,7 +16,7 @@ export function exampleOf(page: string, heading: string): string {
   return toJavascript(code);
 }
 
-function toJavascript(code: string): string {
+export function toJavascript(code: string): string {
   const compilerOptions = { target: ts.ScriptTarget.ES2022, experimentalDecorators: true, emitDecoratorMetadata: true };
   return ts.transpileModule(asEsModule(code), { compilerOptions }).outputText;
 }

@@ -13,6 +13,7 @@ import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
 import { Faults, ShippingHandlers, startInboxMicroservice } from '../shared/inbox-service.js';
+import { expectMoveToNewQueue, SENDERS } from './new-queue.js';
 
 const PATIENT = { timeout: 20_000 };
 const PAYLOAD = { orderId: '0198c0de-0000-7000-8000-000000000001', amountCents: 100 };
@@ -36,7 +37,10 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
   afterAll(() => server.stop());
 
   async function openQueue(more = {}) {
-    const queueOptions = { durable: true, arguments: { 'x-queue-type': 'quorum', ...more } };
+    const queueOptions = {
+      durable: true,
+      arguments: { 'x-queue-type': 'quorum', 'x-single-active-consumer': true, ...more },
+    };
     const queue = await openRabbitmqQueue(queueOptions, server.url);
     onTestFinished(() => queue.close());
     return { ...queue, queueOptions };
@@ -72,6 +76,10 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     const postponed = () => warnings.filter((line) => line.includes('message deferred')).length;
     return { queue, proxy, service, send, sendOrder, postponed };
   }
+
+  it.each(SENDERS)("the page's steps move a running consumer to a new queue, with the sender %s", (sender) =>
+    expectMoveToNewQueue(server, sender),
+  );
 
   it('a database outage does not use up the delivery limit, for events or for messages to be parked', async () => {
     const { service, send, sendOrder, postponed } = await consume({ arguments: { 'x-delivery-limit': 1 } });

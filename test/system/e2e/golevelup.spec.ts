@@ -8,7 +8,7 @@ import { rabbitmq } from '../../support/brokers.js';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { installNest11, NEST_11 } from '../../support/nest-11.js';
-import { openRabbitmqQueue, type RabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue, type RabbitmqQueue } from '../../support/rabbitmq-queue.js';
 
 const CONSUMER = `${NEST_11}/dist/main.js`;
 const UNSAFE_SETTINGS = `${NEST_11}/dist/unsafe-settings.js`;
@@ -24,7 +24,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
   beforeAll(async () => {
     await installNest11();
     database = await createTestDatabase();
-    queue = await openRabbitmqQueue();
+    queue = await openRabbitmqQueue(ORDERED_QUEUE);
     transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
     consumer = await consume();
   }, 900_000);

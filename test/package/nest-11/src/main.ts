@@ -16,7 +16,11 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 class ShippingHandlers {
   private readonly calls = new Map<string, number>();
 
-  @RabbitSubscribe({ queue: process.env.QUEUE, createQueueIfNotExists: false, allowNonJsonMessages: true })
+  @RabbitSubscribe({
+    queue: process.env.QUEUE,
+    queueOptions: { arguments: { 'x-single-active-consumer': true } },
+    allowNonJsonMessages: true,
+  })
   @Inbox('shipping')
   async onOrderPlaced(
     @InboxEvent(OrderPlaced) event: OrderPlaced,
