@@ -9,9 +9,9 @@ import { aggregateDigest } from './store/inbox-store.js';
 
 type OrderOptions = Pick<GuardedHandler, 'ordered' | 'knownClasses'>;
 
-/** The digest of the event's aggregate, if the event must keep its place among the others. The handler's option overrides the class's. */
+/** The digest of the event's aggregate, if the event must keep its place among the others. */
 export function orderedDigestOf(handler: OrderOptions, event: ReceivedEvent): string | undefined {
-  const isOrdered = handler.ordered ?? classOf(handler, event)?.ordered ?? true;
+  const isOrdered = handler.ordered !== false && classOf(handler, event)?.ordered !== false;
   return isOrdered && keepsOrder(event) && !allowsOutOfOrder(event) ? aggregateDigest(event) : undefined;
 }
 
