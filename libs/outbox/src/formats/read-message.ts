@@ -66,11 +66,10 @@ export function peekMessage(raw: RawMessage): ReceivedEvent | undefined {
   }
 }
 
-const STAND_IN_BODY = Buffer.from('{}');
-
 /** Like `peekMessage`, for a message whose body is invalid or too large to parse. The payload is empty. */
 export function peekHeaders(raw: RawMessage): ReceivedEvent | undefined {
-  return peekMessage({ ...raw, body: STAND_IN_BODY });
+  const { type } = packetMetadata(raw.headers);
+  return peekMessage({ ...raw, body: Buffer.from(JSON.stringify(type ? { pattern: type, data: {} } : {})) });
 }
 
 function readEvent(raw: RawMessage): ReceivedEvent {

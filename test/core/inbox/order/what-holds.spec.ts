@@ -29,24 +29,7 @@ import { on, publish, startConsumer } from '../../../brokers/settlement/consumer
 import { openGolevelup, openRabbitmq, openRedis } from '../../../brokers/settlement/queues.js';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { rabbitmq, redis } from '../../../support/brokers.js';
-
-type Consumer = Awaited<ReturnType<typeof startConsumer>>;
-type Sender = Parameters<typeof publish>[0];
-
-const event = (step: number, payload: object = {}) => ({
-  aggregateId: 'a',
-  sequence: undefined,
-  isOrdered: true,
-  payload: { step, ...payload },
-});
-
-async function send(queue: Sender, ...steps: number[]): Promise<void> {
-  for (const step of steps) await publish(queue, event(step));
-}
-
-function untilBacklog({ app }: Consumer, expected: object): Promise<void> {
-  return expect.poll(() => app.get(InboxBacklogService).read(), PATIENT).toMatchObject([expected]);
-}
+import { send, stepEvent, untilBacklog } from './steps.js';
 
 /** A handler that fails for step 1 until `state.isBroken` is cleared. */
 function accounts(options: InboxConsumerOptions = { ordered: true }, subscription = on('order.placed')) {
@@ -87,7 +70,7 @@ describe.skipIf(redis.mayLack)('a parked message holds nothing', () => {
   ] as const)('if %s', async (_, options, envelope, mayReturn) => {
     const [queue, { Accounts, state }] = [await openRedis(), accounts(options)];
     const consumer = await startConsumer(queue.consumer(), [Accounts]);
-    for (const step of [1, 2]) await publish(queue, { ...event(step), ...envelope });
+    for (const step of [1, 2]) await publish(queue, { ...stepEvent(step), ...envelope });
     await untilBacklog(consumer, { processed: 1, parked: 1, waiting: 0 });
     expect(consumer.health().status).toBe('up');
     state.isBroken = false;
@@ -98,8 +81,8 @@ describe.skipIf(redis.mayLack)('a parked message holds nothing', () => {
   it('if it reuses the id of a processed event', async () => {
     const [queue, { Accounts, state }] = [await openRedis(), accounts()];
     const consumer = await startConsumer(queue.consumer(), [Accounts]);
-    const { id } = await publish(queue, event(2));
-    await publish(queue, { ...event(3), id });
+    const { id } = await publish(queue, stepEvent(2));
+    await publish(queue, { ...stepEvent(3), id });
     await send(queue, 4);
     await untilBacklog(consumer, { processed: 2, parked: 1, waiting: 0 });
     expect(state.applied).toEqual([2, 4]);
@@ -131,7 +114,7 @@ describe.skipIf(redis.mayLack)('an event that arrives for a held aggregate', () 
     const [queue, { Accounts, state }] = [await openRedis(), accounts()];
     const consumer = await startConsumer(queue.consumer(), [Accounts]);
     const sent = [];
-    for (const step of [0, 1, 2, 3]) sent.push(await publish(queue, event(step)));
+    for (const step of [0, 1, 2, 3]) sent.push(await publish(queue, stepEvent(step)));
     for (const envelope of sent.slice(0, 3).toReversed()) await publish(queue, envelope);
     await send(queue, 4);
     await untilBacklog(consumer, { parked: 1, waiting: 3 });
@@ -149,7 +132,7 @@ describe.skipIf(redis.mayLack)('an event that arrives for a held aggregate', () 
       [id],
     );
     await send(queue, 1);
-    await publish(queue, { ...event(2), id });
+    await publish(queue, { ...stepEvent(2), id });
     await untilBacklog(consumer, { parked: 1, waiting: 1 });
     state.isBroken = false;
     await consumer.parked.redrive();
@@ -176,7 +159,7 @@ describe.skipIf(redis.mayLack)('an event that arrives for a held aggregate', () 
       }
     }
     const consumer = await startConsumer(queue.consumer(), [Accounts]);
-    await publish(queue, { ...event(1), type: 'order.opened' });
+    await publish(queue, { ...stepEvent(1), type: 'order.opened' });
     await send(queue, 2, 3);
     await untilBacklog(consumer, { parked: 1, waiting: 2 });
     await consumer.parked.discard({});
@@ -212,7 +195,7 @@ describe.skipIf(rabbitmq.mayLack)('a message that cannot be read holds the aggre
     ['oversized', JSON.stringify({ step: 3, text: 'x'.repeat(3000) }), [3]],
   ])('if it is %s', async (_, body, redriven) => {
     const [queue, { Accounts, state }] = [await openRabbitmq(), accounts()];
-    await publish(queue, event(2));
+    await publish(queue, stepEvent(2));
     const { properties } = Object(await queue.channel.get(queue.place, { noAck: true }));
     // The consumer starts afterwards, so that all three arrive at once.
     for (const [id, content] of Object.entries({ e2: '{"step":2}', e3: body, e4: '{"step":4}' })) {

@@ -53,6 +53,8 @@ export interface BrokerMessage {
 
   /** The message as it was sent. */
   raw(): RawMessage;
+  /** The members of the client's message that a handler may read, and that `raw()` lacks. */
+  extras?(): object;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Says whether the message waits for a retry or for an earlier event. Settling the message ends the wait. */

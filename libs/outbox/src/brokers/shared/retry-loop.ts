@@ -1,7 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
-import { type ApplyEvent, applyUnlessHeld } from '../../core/inbox/apply-event.js';
+import { HeldEventError } from '../../core/event/out-of-order.js';
+import { type ApplyEvent, applyInTransaction, applyUnlessHeld } from '../../core/inbox/apply-event.js';
 import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
@@ -25,6 +26,7 @@ import {
   trySettle,
 } from './broker-message.js';
 import { copyInput } from './copy-input.js';
+import type { Arrival } from './parking/arrival.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
 import { PoisonMessageDetector } from './poison-message-detector.js';
 
@@ -66,6 +68,10 @@ export class RetryLoop implements Sender {
   private releaseSlots: (() => void)[] = [];
   /** The first request of a handler without the inbox that shares the message. */
   private othersRequest: { readonly kind: SettlementRequest; readonly delayMs: number | undefined } | undefined;
+  /** The handlers that a guard or interceptor has kept this round from. That is a failure, so the message must not merely wait. */
+  private stopped: readonly GuardedHandler[] = [];
+  /** What the handlers get as `@Payload()`. */
+  private data: unknown;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
@@ -82,7 +88,9 @@ export class RetryLoop implements Sender {
   ) {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalsWith(broker.revoked ?? broker.closing);
-    this.attempts = new AttemptWatch(this.inbox, broker, applyUnlessHeld);
+    this.attempts = new AttemptWatch(this.inbox, broker, (handler, ...rest) =>
+      (this.stopped.includes(handler) ? applyInTransaction : applyUnlessHeld)(handler, ...rest),
+    );
     this.others = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
@@ -106,9 +114,9 @@ export class RetryLoop implements Sender {
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       broker.reserve?.(this.reservation);
-      const exactData = this.refusal ? data : this.arrive(data);
+      this.data = this.refusal ? data : this.arrive(data);
       while (decision === 'wait' && (await this.waitForRound())) {
-        const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
+        const input = broker.canWait ? copyInput(this.data) : this.data;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
         broker.setWaiting?.(decision !== 'accept');
@@ -177,13 +185,20 @@ export class RetryLoop implements Sender {
   async fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined> {
     const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
-    const withGlobals = this.messages.some((message) => message.hasMetGlobalEnhancers);
+    const arrival = this.arrivalOf(failure);
     if (broker.redelivers) {
       const excused = shutdown.excuse(this.attempts.attribute(failure), broker.closing);
-      return failures.decide(excused, broker.raw(), true, withGlobals);
+      return failures.decide(excused, broker.raw(), true, arrival);
     }
     // A message that can be neither parked nor redelivered is lost, which decide() logs.
-    return failures.decide(failure, broker.raw(), false, withGlobals).catch(() => undefined);
+    return failures.decide(failure, broker.raw(), false, arrival).catch(() => undefined);
+  }
+
+  private arrivalOf({ error, event }: HandlerFailure): Arrival | undefined {
+    if (event === undefined || this.refusal) return undefined;
+    const withGlobals = this.messages.some((message) => message.hasMetGlobalEnhancers);
+    const isUnchanged = this.broker.canWait || error instanceof HeldEventError;
+    return { withGlobals, extras: this.broker.extras?.(), ...(isUnchanged && { data: this.data }) };
   }
 
   private get retries(): readonly Retry[] {
@@ -294,6 +309,7 @@ export class RetryLoop implements Sender {
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
     const culpritError = await this.poisonDetector.begin(this.isInOutage);
     this.attempts.begin();
+    this.stopped = [];
     this.broker.reserve?.(this.reservation);
     try {
       if (culpritError !== undefined) {
@@ -302,6 +318,7 @@ export class RetryLoop implements Sender {
       }
       const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
       const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
+      this.stopped = this.handlers.filter((handler) => this.isDue(handler));
       await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
       await Promise.all(this.messages.map((message) => message.confirmCommit()));
       return call;

@@ -14,7 +14,7 @@ import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../sup
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
 import { orderedDigestOf } from './hold-rules.js';
-import { type InboxResult } from './inbox-message.js';
+import type { InboxMessage, InboxResult } from './inbox-message.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
 export interface HandlerInput {
@@ -34,22 +34,27 @@ export type ApplyEvent = (
 ) => Promise<InboxResult<unknown>>;
 
 /** The default: the record and the handler's writes commit together. */
-export const applyInTransaction: ApplyEvent = inTransaction(() => undefined);
+export const applyInTransaction: ApplyEvent = applyWith(() => undefined);
 
 /** For a broker's event. @throws HeldEventError for a new event whose aggregate is held by a parked message. */
-export const applyUnlessHeld: ApplyEvent = inTransaction(orderedDigestOf);
+export const applyUnlessHeld: ApplyEvent = applyWith((handler, event) => ({
+  heldAggregate: orderedDigestOf(handler, event),
+}));
 
-function inTransaction(heldAggregateOf: typeof orderedDigestOf): ApplyEvent {
+/** `applyInTransaction` with a check of the event's order. */
+export function applyWith(
+  checksOf: (
+    handler: GuardedHandler,
+    event: ReceivedEvent,
+  ) => Pick<InboxMessage, 'heldAggregate' | 'admit'> | undefined,
+): ApplyEvent {
   return (handler, event, call, signal) => {
     const { inbox, consumer, keepResult, onStale } = handler;
     // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
     const work = async (manager: EntityManager): Promise<unknown> =>
       call({ manager, instance: await instanceFor(handler, event), envelope: event });
-    const heldAggregate = heldAggregateOf(handler, event);
-    return inbox.service.process({ consumer, event, keepResult, onStale, heldAggregate, isDelivery: true }, work, {
-      signal,
-      method: handler,
-    });
+    const message = { consumer, event, keepResult, onStale, isDelivery: true, ...checksOf(handler, event) } as const;
+    return inbox.service.process(message, work, { signal, method: handler });
   };
 }
 

@@ -12,7 +12,7 @@ import {
   TransactionNotCommittedError,
 } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
-import { rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
+import { isTestTransaction, rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
 import {
   type ApplyEvent,
   applyInTransaction,
@@ -119,6 +119,7 @@ export class InboundMessage {
   private methodCalls: MethodCalls | undefined;
   private rollback: ReturnType<typeof rollbackOf> | undefined;
   private checkRollback: ReturnType<typeof rollbackCheckOf> | undefined;
+  private isInTest = false;
   private verification: Promise<void> | undefined;
   private isVerified = false;
   private processing: Promise<unknown> | undefined;
@@ -185,11 +186,11 @@ export class InboundMessage {
   /**
    * Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all.
    *
-   * @param options.waits whether to wait for a transaction that is still open.
+   * @param options.waitsForTest whether to wait even for a transaction that a test has wrapped around the handler.
    */
-  async confirmCommit({ waits = true } = {}): Promise<void> {
+  async confirmCommit({ waitsForTest = true } = {}): Promise<void> {
     if (this.outcome !== 'processed') return;
-    const rollback = waits ? await this.rollback : this.checkRollback?.();
+    const rollback = waitsForTest || !this.isInTest ? await this.rollback : this.checkRollback?.();
     if (rollback === undefined) return;
     const { handler, event } = this;
     const error = new TransactionNotCommittedError(
@@ -296,6 +297,7 @@ export class InboundMessage {
         const joined = this.isJoined ? input.manager : undefined;
         this.rollback = joined && rollbackOf(joined);
         this.checkRollback = joined && rollbackCheckOf(joined);
+        this.isInTest = joined !== undefined && isTestTransaction(joined);
         events = [input.envelope].flat();
         if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {

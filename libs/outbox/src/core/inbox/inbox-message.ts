@@ -1,4 +1,5 @@
 import { createHash, type Hash, hash } from 'node:crypto';
+import type { EntityManager } from 'typeorm';
 import { isPlaceholderId, type ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
@@ -31,6 +32,8 @@ export interface InboxMessage {
   readonly isDelivery?: true;
   /** @internal See `ProcessedEntry`. */
   readonly heldAggregate?: string | undefined;
+  /** @internal Can reject a new event. It runs before `aroundHandler`, which may switch to a role without access to the inbox. */
+  readonly admit?: ((manager: EntityManager) => Promise<void>) | undefined;
 }
 
 /** The outcome of `process()`: `processed` if this call ran the handler, or `duplicate` if an earlier call did. */

@@ -250,6 +250,7 @@ export class InboxService {
     const recorded = await this.recording(manager, message, record);
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
     if (recorded.isHeld) throw new HeldEventError();
+    if (message.admit) await message.admit(manager);
     const position = positionToCheck(message);
     if (position !== undefined && (await this.staleEvents.skips(manager, message, position))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };

@@ -12,8 +12,9 @@ export class ParkedMessageContext {
 }
 
 /** @param reject is called when application code rejects the message. */
-export function contextOf(parked: RawMessage, reject: () => void): ParkedMessageContext {
-  const methods = rmqMethods(parked, reject) ?? kafkaMethods(parked, reject) ?? settlingMethods(parked, reject);
+export function contextOf(parked: RawMessage, reject: () => void, extras?: object): ParkedMessageContext {
+  const methods =
+    rmqMethods(parked, reject, extras) ?? kafkaMethods(parked, reject, extras) ?? settlingMethods(parked, reject);
   return Object.assign(new ParkedMessageContext(parked), methods);
 }
 
@@ -22,11 +23,15 @@ function ignore(): Promise<void> {
   return Promise.resolve();
 }
 
-function rmqMethods(parked: RawMessage & { readonly eventType?: string }, reject: () => void): object | undefined {
+function rmqMethods(
+  parked: RawMessage & { readonly eventType?: string },
+  reject: () => void,
+  extras?: object,
+): object | undefined {
   const restored = toAmqpMessage(parked);
   if (restored === undefined) return undefined;
   // A handler may skip work for a redelivery.
-  const message = { ...restored, fields: { ...restored.fields, redelivered: false } };
+  const message = { ...restored, ...extras, fields: { ...restored.fields, redelivered: false } };
   const channel = { ack: ignore, ackAll: ignore, nack: reject, reject, nackAll: reject };
   const pattern = parked.eventType ?? message.fields.routingKey;
   const args = [message, channel, pattern];
@@ -42,11 +47,11 @@ function rmqMethods(parked: RawMessage & { readonly eventType?: string }, reject
   };
 }
 
-function kafkaMethods({ source, headers, body }: RawMessage, reject: () => void): object | undefined {
+function kafkaMethods({ source, headers, body }: RawMessage, reject: () => void, extras?: object): object | undefined {
   const [, topic, partition, offset] = /^Kafka topic "(.*)", partition (\d+), offset (\d+)$/.exec(source) ?? [];
   if (topic === undefined) return undefined;
   return {
-    getMessage: () => ({ offset, headers, value: peekJson(body.toString()) ?? body }),
+    getMessage: () => ({ ...extras, offset, headers, value: peekJson(body.toString()) ?? body }),
     getTopic: () => topic,
     getPartition: () => Number(partition),
     getConsumer: () => ({ commitOffsets: ignore, seek: reject }),

@@ -91,9 +91,8 @@ export class ParkedMessageService {
       messages.map(({ id }) => id),
       options.allowOutOfOrder,
     );
-    const work = (): Promise<number> => this.updatingHealth(run.runSelected());
-    await this.audit.record({ ...change, ...options, action: 'redrive', messages }, work, this.warn);
-    return run.finish();
+    const entry = { ...change, ...options, action: 'redrive', messages } as const;
+    return this.complete(run, () => this.audit.record(entry, () => run.runSelected(), this.warn));
   }
 
   /**
@@ -125,8 +124,7 @@ export class ParkedMessageService {
     const messages = await this.keys(checkFilter(action, filter, PARKED_FILTER, { mayBeEmpty: true }), action);
     const { count, lines } = await unblockParked(this.store, this.audit, { ...change, action, messages }, this.warn);
     const run = this.newRun();
-    await this.updatingHealth(run.continueLines(lines));
-    const { failed, followers } = await run.finish();
+    const { failed, followers } = await this.complete(run, () => run.continueLines(lines));
     return { count, failed, ...(followers && { followers }) };
   }
 
@@ -140,8 +138,16 @@ export class ParkedMessageService {
     return new RedriveRun({ holds: store.holds, handlers, caller }, selected, allowOutOfOrder);
   }
 
-  private updatingHealth<T>(work: Promise<T>): Promise<T> {
-    return work.finally(() => this.watch.refresh());
+  /** A shutdown waits for the running handler, and for the result. */
+  private async complete(run: RedriveRun, work: () => Promise<unknown>): Promise<RedriveResult> {
+    const end = this.handlers.inbox.shutdown.unfinished.begin();
+    try {
+      await work();
+      return await run.finish();
+    } finally {
+      await this.watch.refresh();
+      end();
+    }
   }
 }
 

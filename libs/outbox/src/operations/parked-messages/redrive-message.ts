@@ -1,22 +1,25 @@
 import { Logger } from '@nestjs/common';
 import { AttemptWatch } from '../../brokers/shared/attempt-watch.js';
 import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
+import { copyInput } from '../../brokers/shared/copy-input.js';
 import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
 import type { HoldStore, RedrivenMessage } from '../../brokers/shared/parking/hold-store.js';
 import type { ParkedMessage } from '../../brokers/shared/parking/parked-rows.js';
 import { throwStopped } from '../../brokers/shared/retry-loop.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { allowedOutOfOrder, HeldEventError, STALE_STEP } from '../../core/event/out-of-order.js';
-import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
+import { type ApplyEvent, applyWith } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
+import { concernsEveryEvent, type HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { orderedDigestOf } from '../../core/inbox/hold-rules.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/routes/uncommitted-event.js';
-import { ConfigurationError } from '../../core/support/errors.js';
+import { ConfigurationError, InboxUnavailableError, RetryLaterError } from '../../core/support/errors.js';
 import { logLine } from '../../core/support/log-text.js';
+import { fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import { contextOf } from './parked-message-context.js';
@@ -49,6 +52,10 @@ export class NoHandlerError extends ConfigurationError {
 
 class GoneError extends HeldEventError {}
 
+/** How often a message is tried while it meets contention, or while a follower asks for a short delay. */
+const MAX_TRIES = 8;
+const MAX_DELAY_MS = 5000;
+
 /**
  * Takes a parked message through its handler, and leaves its row to the caller if it is done.
  *
@@ -56,74 +63,106 @@ class GoneError extends HeldEventError {}
  */
 export async function redriveMessage(
   parked: RedrivenMessage,
-  { holds, handlers, caller }: RedriveServices,
+  services: RedriveServices,
   allowOutOfOrder: boolean,
 ): Promise<RedriveOutcome> {
+  const { handlers } = services;
   const uncommitted = readUncommitted(parked);
   const candidates = uncommitted ? routesFor(parked, handlers) : candidatesFor(parked, handlers);
   if (candidates.length === 0) throw new NoHandlerError(parked);
   let isIgnoredByAll = true;
-  for (const { method, handler } of candidates) {
-    const applyEvent = uncommitted ? applyWithoutRequest({ method, handler }, uncommitted) : applyInTransaction;
-    const attempts = new AttemptWatch(handler.inbox, {}, inItsPlace(applyEvent, parked, holds));
-    const read: Sender['read'] = (source) => uncommitted?.event ?? readBrokerMessage(parked, source);
-    let notRun: RedriveOutcome | undefined;
-    const message = new InboundMessage(handler, {
-      ...parkedAsSender(parked, handler, attempts),
-      read: allowOutOfOrder ? async (source) => allowedOutOfOrder(await read(source)) : read,
-      async fail(failure) {
-        const { error } = failure;
-        if (error instanceof HeldEventError) notRun = error instanceof GoneError ? 'gone' : leaveOut(parked, error);
-        else await brokerServicesOf(handler.inbox).failures.parkAgain(failure, parked);
-        const explanation = caller.watch.explain(error, handler.where);
-        if (explanation !== undefined) new Logger('Inbox').warn(explanation.message);
-        return undefined;
-      },
-    });
-    const data = payloadOf(parked);
-    const context = contextOf(parked, () => attempts.reject([handler]));
-    try {
-      const receiver = await receiverOf(handlers, method, { pattern: parked.eventType, data, context });
-      if (receiver === undefined) throw new NoHandlerError(parked);
-      const options = {
-        isRedrive: true,
-        skipsEnhancers: uncommitted !== undefined,
-        ...parked.untried,
-        scope: receiver.scope,
-      };
-      await caller.prepare(receiver.instance, method, options)(message, data, context);
-    } catch (error) {
-      if (parked.untried === undefined || error instanceof NoHandlerError)
-        throw caller.watch.explain(error, handler.where) ?? error;
-      message.stoppedBy = error;
-    } finally {
-      attempts.end();
+  for (const candidate of candidates) {
+    const { shutdown, failures } = brokerServicesOf(candidate.handler.inbox);
+    let { message, failure } = await tryOnce(parked, candidate, services, allowOutOfOrder);
+    for (let tries = 1; failure !== undefined && tries < MAX_TRIES && !shutdown.signal.aborted; tries += 1) {
+      const delayMs = retryDelayMs(failure, parked, tries);
+      if (delayMs === undefined) break;
+      await waitFor(delayMs, shutdown.signal);
+      ({ message, failure } = await tryOnce(parked, candidate, services, allowOutOfOrder));
     }
-    // As on arrival, a message that has not reached its handler has failed.
-    if (parked.untried) await message.process(() => throwStopped(message, 'the handler was not called'));
-    // A test's transaction may end only after the redrive.
-    await message.confirmCommit({ waits: false });
-    if (message.event !== undefined) return notRun ?? (message.outcome === undefined ? 'failed' : 'done');
+    if (failure?.error instanceof GoneError) return 'gone';
+    if (failure?.error instanceof HeldEventError) return leaveOut(parked, failure.error);
+    if (failure !== undefined) await failures.parkAgain(failure, parked);
+    if (message.event !== undefined) return message.outcome === undefined ? 'failed' : 'done';
     isIgnoredByAll &&= message.outcome === 'ignored';
   }
   return isIgnoredByAll ? 'done' : 'failed';
+}
+
+/** Undefined for a failure that is stored. */
+function retryDelayMs({ error }: HandlerFailure, { isUntried }: RedrivenMessage, tries: number): number | undefined {
+  if (error instanceof RetryLaterError) return isUntried && error.delayMs <= MAX_DELAY_MS ? error.delayMs : undefined;
+  const isContention =
+    error instanceof InboxUnavailableError && !(error instanceof HeldEventError || concernsEveryEvent(error));
+  return isContention ? fullJitterMs(tries, 20, 1000, systemRandom) : undefined;
+}
+
+async function tryOnce(
+  parked: RedrivenMessage,
+  { method, handler }: RegisteredHandler,
+  { holds, handlers, caller }: RedriveServices,
+  allowOutOfOrder: boolean,
+): Promise<{ message: InboundMessage; failure: HandlerFailure | undefined }> {
+  const { arrival, isUntried } = parked;
+  const uncommitted = readUncommitted(parked);
+  const apply = applyInItsPlace(parked, holds);
+  const attempts = new AttemptWatch(
+    handler.inbox,
+    {},
+    uncommitted ? applyWithoutRequest({ method, handler }, uncommitted, apply) : apply,
+  );
+  // Signatures expire, so a message that was verified on arrival is not verified again.
+  const read: Sender['read'] = (source) =>
+    uncommitted?.event ?? readBrokerMessage(parked, source && arrival ? { read: (one) => source.read(one) } : source);
+  let failure: HandlerFailure | undefined;
+  const message = new InboundMessage(handler, {
+    ...parkedAsSender(parked, handler, attempts),
+    read: allowOutOfOrder ? async (source) => allowedOutOfOrder(await read(source)) : read,
+    async fail(cause) {
+      failure = cause;
+      const explanation = caller.watch.explain(cause.error, handler.where);
+      if (explanation !== undefined) new Logger('Inbox').warn(explanation.message);
+      return undefined;
+    },
+  });
+  const data = arrival && 'data' in arrival ? copyInput(arrival.data) : payloadOf(parked);
+  const context = contextOf(parked, () => attempts.reject([handler]), arrival?.extras);
+  try {
+    const receiver = await receiverOf(handlers, method, { pattern: parked.eventType, data, context });
+    if (receiver === undefined) throw new NoHandlerError(parked);
+    const withGlobals = isUntried ? arrival?.withGlobals : undefined;
+    const options = { isRedrive: true, skipsEnhancers: uncommitted !== undefined, withGlobals, scope: receiver.scope };
+    await caller.prepare(receiver.instance, method, options)(message, data, context);
+  } catch (error) {
+    if (error instanceof NoHandlerError) throw error;
+    if (!isUntried && !message.hasReachedInbox) throw caller.watch.explain(error, handler.where) ?? error;
+    message.stoppedBy = error;
+  } finally {
+    attempts.end();
+  }
+  // As on arrival, this waits for a handler that an interceptor has left running, and fails a follower that has not reached it.
+  if (isUntried || message.hasReachedInbox)
+    await message.process(() => throwStopped(message, 'the handler was not called'));
+  // A test's transaction may end only after the redrive.
+  await message.confirmCommit({ waitsForTest: false });
+  return { message, failure };
 }
 
 /**
  * Locks the message's row in the handler's transaction, and checks its order. A message in a line runs when it is the first.
  * Any other could have been passed, which only a sequence can disprove.
  */
-function inItsPlace(apply: ApplyEvent, parked: RedrivenMessage, holds: HoldStore): ApplyEvent {
-  return (handler, event, call) =>
-    apply(handler, event, async (input) => {
+function applyInItsPlace(parked: RedrivenMessage, holds: HoldStore): ApplyEvent {
+  return applyWith((handler, event) => ({
+    async admit(manager) {
       const digest = orderedDigestOf(handler, event);
-      const place = input.manager && (await holds.lock(input.manager, parked, digest));
+      const place = await holds.lock(manager, parked, digest);
       if (place === undefined) throw new GoneError();
       if (place.isBehind) throw new HeldEventError();
       if (!place.isInLine && digest !== undefined && event.sequence === undefined && handler.onStale !== 'apply')
         throw new HeldEventError(`later events of its aggregate may have been applied. ${STALE_STEP}`);
-      return call(input);
-    });
+    },
+  }));
 }
 
 export function leaveOut({ consumer, id }: ParkedMessage, { message }: HeldEventError): 'left out' {

@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { Line, RedrivenMessage } from '../../brokers/shared/parking/hold-store.js';
 import { HeldEventError } from '../../core/event/out-of-order.js';
 import { runDetached } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import {
   leaveOut,
   NoHandlerError,
@@ -54,6 +55,7 @@ export class RedriveRun {
   /** @returns how many of them were processed. */
   async runSelected(): Promise<number> {
     for (const id of this.pending) {
+      if (this.isStopping) break;
       const message = await this.services.holds.read(id);
       if (message === undefined) continue;
       const outcome = await this.run(message);
@@ -77,16 +79,20 @@ export class RedriveRun {
     };
   }
 
+  /** What is left at a shutdown stays parked in its order. */
+  private get isStopping(): boolean {
+    return this.services.handlers.inbox.shutdown.signal.aborted;
+  }
+
   /** Runs the messages at the front of a line, up to one that has failed and is not selected. */
   private async continueLine(line: Line): Promise<void> {
-    const { holds, handlers } = this.services;
+    const { holds } = this.services;
     let next = await holds.next(line);
-    // What is left at a shutdown stays parked in its order.
-    while (next && (next.untried || this.pending.has(next.id)) && !handlers.inbox.shutdown.signal.aborted) {
+    while (next && (next.isUntried || this.pending.has(next.id)) && !this.isStopping) {
       const message: RedrivenMessage = next;
-      const outcome = await this.run(message).catch((error: unknown) => this.stopWithoutHandler(error));
+      await this.run(message).catch((error: unknown) => this.stopWithoutHandler(error));
       next = await holds.next(line, message.id);
-      if (next?.id === message.id && outcome !== 'done' && outcome !== 'gone') break;
+      if (next?.messageId === message.messageId) break;
     }
     const key = line.digest + line.consumer;
     if (next === undefined) this.unfinished.delete(key);
@@ -102,6 +108,11 @@ export class RedriveRun {
         ? leaveOut(message, new HeldEventError())
         : await runDetached(() => redriveMessage(message, this.services, isAllowed));
     this.pending.delete(id);
+    if (outcome === 'gone' && (await this.services.holds.read(id))?.messageId === message.messageId) {
+      throw new ConfigurationError(
+        `parked message ${id} is not visible in its handler's transaction. Give the role of that transaction a policy to select and update the inbox's failed messages.`,
+      );
+    }
     if (outcome === 'done') {
       await this.services.holds.removeRedriven(message);
       if (isSelected) this.processed.push(id);

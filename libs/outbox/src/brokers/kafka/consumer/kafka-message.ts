@@ -53,6 +53,11 @@ export class KafkaMessage implements BrokerMessage {
     };
   }
 
+  extras(): object {
+    const { key, timestamp } = Object(this.context.getMessage());
+    return { key, timestamp };
+  }
+
   reserve(reservation: Reservation): void {
     const { topic, partition, offset } = this.position;
     reserveTopic(this.context.getConsumer(), topic).set(partition, { offset, reservation });

@@ -52,6 +52,10 @@ export class RabbitmqMessage implements BrokerMessage {
     return toRawMessage(this.message);
   }
 
+  extras(): object {
+    return { properties: this.message.properties };
+  }
+
   reserve(reservation: Reservation): void {
     this.reservedOn = InboxChannel.of(this.channel, reservation.health);
     this.reservedOn.reserve(this.message, reservation);

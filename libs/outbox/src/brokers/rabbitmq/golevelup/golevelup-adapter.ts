@@ -102,6 +102,10 @@ class GolevelupMessage implements BrokerMessage {
     return toRawMessage(this.message);
   }
 
+  extras(): object {
+    return { properties: this.message.properties };
+  }
+
   reserve(reservation: Reservation): void {
     this.channel?.reserve(this.message, reservation);
   }

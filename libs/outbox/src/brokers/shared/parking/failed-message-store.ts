@@ -5,6 +5,7 @@ import { byteaText } from '../../../core/database/pg-native.js';
 import type { SqlClient, SqlRow } from '../../../core/database/sql.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
 import type { RawMessage } from '../../../formats/message.js';
+import { encodeArrival } from './arrival.js';
 import * as queries from './failed-messages.sql.js';
 import { HoldStore } from './hold-store.js';
 import { compareParkedSql, parkBehindSql } from './holds.sql.js';
@@ -119,12 +120,8 @@ export class FailedMessageStore {
    *
    * @returns `taken` if another body is parked under the id; `again` if the message must look for a holder again.
    */
-  async parkBehind(
-    row: MessageFailure,
-    message: RawMessage,
-    withGlobals: boolean,
-  ): Promise<'parked' | 'taken' | 'again'> {
-    const values = [...this.parkedValues(row, message), Number(withGlobals)];
+  async parkBehind(row: MessageFailure, message: RawMessage): Promise<'parked' | 'taken' | 'again'> {
+    const values = this.parkedValues(row, message);
     if ((await this.query(parkBehindSql, values)).length > 0) return 'parked';
     const [own] = await this.query(compareParkedSql, [
       row.consumer,
@@ -194,7 +191,9 @@ export class FailedMessageStore {
   }
 
   private parkedValues(failure: MessageFailure, { source, contentType, headers, body }: RawMessage): unknown[] {
-    return [...failureValues(failure), source, contentType, JSON.stringify(headers), this.dialect.bindBytes(body)];
+    const { bindBytes } = this.dialect;
+    const arrival = failure.arrival ? bindBytes(encodeArrival(failure.arrival)) : null;
+    return [...failureValues(failure), source, contentType, JSON.stringify(headers), bindBytes(body), arrival];
   }
 
   private async *parkedErrors(): AsyncGenerator<SqlRow> {

@@ -44,18 +44,18 @@ export function removeMessageSql({ failed }: InboxNames): string {
 }
 
 /**
- * Parks a message. $1 to $5 as above, $6 source, $7 content type, $8 headers as JSON, $9 body, $10 its `hold`, which a message
- * that is already parked keeps. Locks that row. Returns no row when another body is parked under the id.
+ * Parks a message. $1 to $5 as above, $6 source, $7 content type, $8 headers as JSON, $9 body, $10 arrival or null,
+ * $11 its `hold`, which a message that is already parked keeps. Locks that row. Returns no row when another body is parked under the id.
  */
 export function parkMessageSql({ failed }: InboxNames, on: Dialect = POSTGRES): string {
   return `insert into ${failed} as f
-  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, hold, parked_at)
-values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, ${on.now})
+  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, arrival, hold, parked_at)
+values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, ${on.now})
 on conflict (consumer_name, message_id) do update
 set last_error = excluded.last_error, failed_at = excluded.failed_at, source = excluded.source,
   content_type = excluded.content_type, headers = excluded.headers, body = excluded.body, parked_at = excluded.parked_at,
   aggregate_digest = coalesce(excluded.aggregate_digest, f.aggregate_digest),
-  hold = case when f.parked_at is null then excluded.hold else f.hold end
+  arrival = coalesce(excluded.arrival, f.arrival), hold = case when f.parked_at is null then excluded.hold else f.hold end
 where f.body is null or f.body = excluded.body
 returning attempts`;
 }

@@ -25,6 +25,7 @@ import { canBeHeld, type RawMessage } from '../../../formats/message.js';
 import { peekHeaders } from '../../../formats/read-message.js';
 import type { SharedCrashState } from '../shared-crash-state.js';
 import { AcknowledgedMessages } from './acknowledged-messages.js';
+import type { Arrival } from './arrival.js';
 import type { FailedMessageStore } from './failed-message-store.js';
 import type { HoldWatch } from './hold-watch.js';
 import type { MessageFailure, ParkedMessage } from './parked-rows.js';
@@ -65,7 +66,6 @@ export class FailedMessages {
 
   /**
    * @param redelivers false if the message cannot be delivered again. It is then parked whatever the reason.
-   * @param withGlobals whether the global guards and interceptors have run for the message.
    * @returns the retry, or undefined if the message was parked.
    * @throws the database's error if the message can be neither parked nor delivered again.
    */
@@ -73,10 +73,10 @@ export class FailedMessages {
     failure: HandlerFailure,
     message: RawMessage,
     redelivers: boolean,
-    withGlobals = false,
+    arrival?: Arrival,
   ): Promise<Retry | undefined> {
     const { error, isFromHandler } = failure;
-    const row = toBrokerRow(failure, message);
+    const row = { ...toBrokerRow(failure, message), arrival };
     const deferral = redelivers && error instanceof RetryLaterError ? error : undefined;
     if (redelivers && deferral === undefined && isTemporary(error)) {
       return error instanceof InboxUnavailableError && !isFromHandler
@@ -84,7 +84,7 @@ export class FailedMessages {
         : retryIn(this.limits.retryAfterSeconds * 1000, 'failure');
     }
     try {
-      if (error instanceof HeldEventError) return await this.parkBehind(row, message, withGlobals);
+      if (error instanceof HeldEventError) return await this.parkBehind(row, message);
       const retry = await (deferral ? this.defer(row, deferral) : this.count(row, error));
       if (redelivers && retry !== undefined && canBeHeld(message)) return retry;
       await this.park(row, message, error);
@@ -105,12 +105,10 @@ export class FailedMessages {
   /** Stores why a redrive has failed. A message that was discarded or erased meanwhile does not come back. */
   async parkAgain(failure: HandlerFailure, parked: ParkedMessage): Promise<void> {
     const { error, event } = failure;
-    // A message that has become unreadable keeps its place.
-    const row = {
-      ...toBrokerRow(failure, parked),
-      messageId: parked.messageId,
-      ...(event === undefined && { holds: true }),
-    };
+    // The permission to run out of order releases nothing. Nor does an error that says nothing about the event.
+    const holds =
+      event === undefined || isTemporary(error) || holdsAggregate(failure.handler, { ...event, headers: {} }, error);
+    const row = { ...toBrokerRow(failure, parked), messageId: parked.messageId, holds };
     const attempts = await this.store.holds.parkAgain(parked, row, isFinal(error) && parked.attempts > 0 ? 0 : 1);
     if (attempts === undefined) return;
     if (!isFinal(error)) this.logAttempt(row, attempts, error);
@@ -168,15 +166,10 @@ export class FailedMessages {
   }
 
   /** Returns a retry if the aggregate is no longer held. The message has not failed, so no hook is called. */
-  private async parkBehind(
-    held: MessageFailure,
-    message: RawMessage,
-    withGlobals: boolean,
-  ): Promise<Retry | undefined> {
+  private async parkBehind(held: MessageFailure, message: RawMessage): Promise<Retry | undefined> {
     const [row, storable] = [{ ...held, error: FOLLOWER_TEXT }, storableMessage(message)];
-    let outcome = await this.store.parkBehind(row, storable, withGlobals);
-    if (outcome === 'taken')
-      outcome = await this.store.parkBehind({ ...row, messageId: contentId(message) }, storable, withGlobals);
+    let outcome = await this.store.parkBehind(row, storable);
+    if (outcome === 'taken') outcome = await this.store.parkBehind({ ...row, messageId: contentId(message) }, storable);
     this.health.databaseResponded(row.consumer);
     if (outcome !== 'parked') return retryIn(0, 'deferral');
     this.holds.noteHold();

@@ -2,6 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { Dialect } from '../../../core/database/dialect.js';
 import type { SqlClient, SqlRow } from '../../../core/database/sql.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
+import { decodeArrival } from './arrival.js';
 import * as queries from './holds.sql.js';
 import {
   type MessageFailure,
@@ -23,8 +24,7 @@ export interface RedrivenMessage extends ParkedMessage {
   readonly line: Line | undefined;
   /** Whether an earlier message holds its aggregate. */
   readonly isBehind: boolean;
-  /** Set if it was never tried. `withGlobals`: the global guards and interceptors ran when it arrived. */
-  readonly untried: { readonly withGlobals: boolean } | undefined;
+  readonly isUntried: boolean;
 }
 
 /** A parked message that holds its aggregate. */
@@ -131,7 +131,8 @@ function toRedrivenMessage(row: SqlRow): RedrivenMessage {
     ...toParkedMessage(row),
     line: row.hold === null ? undefined : lineOf(row),
     isBehind: Boolean(row.is_behind),
-    untried: row.hold === 'waits' ? { withGlobals: Boolean(row.with_globals) } : undefined,
+    isUntried: row.hold === 'waits',
+    arrival: row.arrival === null ? undefined : decodeArrival(row.arrival as Uint8Array),
   };
 }
 

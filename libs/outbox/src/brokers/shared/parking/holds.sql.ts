@@ -5,8 +5,8 @@ import { lastHeld } from '../../../core/inbox/store/inbox.sql.js';
 // The parked messages of one consumer and aggregate that have a `hold` form a line, in the order of their ids. The first
 // is the holder. That is not stored, so no crash can leave the others without one.
 //
-// hold:         'holds' if the message has failed, 'waits' if it was never tried, null if later events pass it.
-// with_globals: whether the global guards and interceptors ran when a waiting message arrived.
+// hold:    'holds' if the message has failed, 'waits' if it was never tried, null if later events pass it.
+// arrival: how the message was given to its handler; see arrival.ts.
 //
 // A message joins a line under a key share lock on its last row, and a row leaves under an update lock. So whoever removes
 // a row then sees every message that has joined behind it.
@@ -29,13 +29,13 @@ export function followersOf({ failed }: InboxNames): string {
 }
 
 /**
- * Parks a message at the end of its line. $1 to $9 as in `parkMessageSql`, $10 `with_globals`. No row if the line has
+ * Parks a message at the end of its line. $1 to $10 as in `parkMessageSql`. No row if the line has
  * ended, or the message id has a row.
  */
 export function parkBehindSql(names: InboxNames, on: Dialect = POSTGRES): string {
   return `insert into ${names.failed}
-  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, with_globals, hold, attempts, parked_at)
-select $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, $7::text, $8::jsonb, $9::bytea, $10::boolean, 'waits', 0, ${on.now}
+  (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, arrival, hold, attempts, parked_at)
+select $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, $7::text, $8::jsonb, $9::bytea, $10::bytea, 'waits', 0, ${on.now}
 from (${lastHeld(names, '$1::text', '$5::text', on)} ${on.lock('key share')}) tail where true
 on conflict (consumer_name, message_id) do nothing returning id`;
 }

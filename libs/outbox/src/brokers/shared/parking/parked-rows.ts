@@ -1,5 +1,6 @@
 import type { SqlRow } from '../../../core/database/sql.js';
 import type { RawMessage } from '../../../formats/message.js';
+import type { Arrival } from './arrival.js';
 
 /** Identifies a failed message. Each consumer has at most one row for a message id. */
 export interface FailedMessageKey {
@@ -17,6 +18,8 @@ export interface MessageFailure extends FailedMessageKey {
   readonly aggregateDigest?: string | undefined;
   /** @internal Whether later events of the aggregate must wait if the message is parked. */
   readonly holds?: boolean;
+  /** @internal */
+  readonly arrival?: Arrival | undefined;
 }
 
 /** A message that is kept until an operator redrives or discards it. */

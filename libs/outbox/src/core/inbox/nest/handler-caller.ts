@@ -54,7 +54,7 @@ interface CallOptions {
   /** For a route, whose guards and interceptors have seen its request. */
   readonly skipsEnhancers?: boolean;
   /** Whether the global enhancers apply. Default: the option `globalEnhancers`. */
-  readonly withGlobals?: boolean;
+  readonly withGlobals?: boolean | undefined;
   /** A method can be a listener and also golevelup's handler. A redrive calls it as the latter. */
   readonly isRedrive?: boolean;
   readonly scope?: CallScope | undefined;

@@ -2,7 +2,7 @@ import type { ReceivedEvent } from '../../event/envelope.js';
 import { bigintAsText } from '../../event/json.js';
 import { NonRetryableError } from '../../support/errors.js';
 import { applyLocalSettings, type SettingValues } from '../../transaction/outer-transaction.js';
-import { type ApplyEvent, applyInTransaction, failUnlessDuplicate } from '../apply-event.js';
+import { type ApplyEvent, failUnlessDuplicate } from '../apply-event.js';
 import type { RegisteredHandler } from '../discovery/inbox-handlers.js';
 import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';
 import { parameterEntriesOf, readerOf } from '../nest/parameter.decorators.js';
@@ -43,11 +43,15 @@ export function readUncommitted({ source, body }: UncommittedMessage): Uncommitt
 }
 
 /** Redrives the event with its settings. It fails if the handler would lack something that the request gave it. */
-export function applyWithoutRequest(route: RegisteredHandler, { settings }: UncommittedEvent): ApplyEvent {
+export function applyWithoutRequest(
+  route: RegisteredHandler,
+  { settings }: UncommittedEvent,
+  apply: ApplyEvent,
+): ApplyEvent {
   const obstacle = findObstacle(route, settings);
   if (obstacle !== undefined) return failUnlessDuplicate(new NonRetryableError(obstacle));
   return (handler, event, call) =>
-    applyInTransaction(handler, event, async (input) => {
+    apply(handler, event, async (input) => {
       if (input.manager && settings) await applyLocalSettings(input.manager, settings);
       return call(input);
     });

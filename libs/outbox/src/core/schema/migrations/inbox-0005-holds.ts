@@ -8,18 +8,21 @@ import type { SchemaStep } from '../component.js';
 export function holds(names: InboxNames, database: 'postgres' | 'sqlite'): SchemaStep {
   const { failed, schema } = names;
   const index = names.index('hold');
+  const isPostgres = database === 'postgres';
   return {
-    version: database === 'postgres' ? 5 : 4,
+    version: isPostgres ? 5 : 4,
     compatibleFrom: 1,
     name: 'holds',
     up: [
       `alter table ${failed} add column hold text`,
-      `alter table ${failed} add column with_globals boolean`,
+      `alter table ${failed} add column arrival ${isPostgres ? 'bytea' : 'blob'}`,
+      // It contains a payload, which no erasure could remove from the planner's statistics.
+      ...(isPostgres ? [`alter table ${failed} alter column arrival set statistics 0`] : []),
       `create index ${index} on ${failed} (consumer_name, aggregate_digest, id) where hold is not null`,
     ],
     down: [
       `drop index if exists ${schema}.${index}`,
-      `alter table ${failed} drop column with_globals`,
+      `alter table ${failed} drop column arrival`,
       `alter table ${failed} drop column hold`,
     ],
   };
