@@ -4,7 +4,7 @@ import type {
   ParkedGroup,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
-import type { Unblocked } from '../../brokers/shared/parking/hold-store.js';
+import type { Line, Unblocked } from '../../brokers/shared/parking/hold-store.js';
 import type { HoldWatch } from '../../brokers/shared/parking/hold-watch.js';
 import type { ParkedKey, ParkedMessage } from '../../brokers/shared/parking/parked-rows.js';
 import { MASK, maskFields } from '../../core/event/sensitive.js';
@@ -20,6 +20,7 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { peekMessage } from '../../formats/read-message.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation, OperationRange } from '../audit/operation-log.service.js';
+import { type Holders, listHolders } from './listed-messages.js';
 import { type RedriveResult, RedriveRun } from './redrive-run.js';
 
 /** @inline */
@@ -56,6 +57,16 @@ export class ParkedMessageService {
   /** @internal All matching messages without their content, oldest first. */
   keys(filter: ParkedMessageFilter, action?: 'redrive' | 'discard' | 'release'): Promise<readonly ParkedKey[]> {
     return this.store.keys(filter, action);
+  }
+
+  /** @internal */
+  holders(limit: number): Promise<Holders> {
+    return listHolders(this.store, limit);
+  }
+
+  /** @internal How many other messages get their turn when these are redriven, discarded or released. */
+  countFollowers(ids: readonly string[]): Promise<number> {
+    return this.store.holds.countFollowers(ids);
   }
 
   /** The body of a parked message as text, with the sensitive fields of its handler's class masked. */
@@ -107,7 +118,7 @@ export class ParkedMessageService {
 
   /**
    * Lets later events pass parked messages that hold their aggregates, and processes those that waited. The messages stay
-   * parked. An empty filter selects all of them.
+   * parked. An empty filter selects all that have failed.
    *
    * @returns the number released.
    */
@@ -123,9 +134,14 @@ export class ParkedMessageService {
   ): Promise<{ readonly count: number } & Pick<RedriveResult, 'failed' | 'followers'>> {
     const messages = await this.keys(checkFilter(action, filter, PARKED_FILTER, { mayBeEmpty: true }), action);
     const { count, lines } = await unblockParked(this.store, this.audit, { ...change, action, messages }, this.warn);
+    return { count, ...(await this.runFollowers(lines)) };
+  }
+
+  /** @internal Continues the lines that a discard or a release has unblocked. */
+  async runFollowers(lines: readonly Line[]): Promise<Pick<RedriveResult, 'failed' | 'followers'>> {
     const run = this.newRun();
     const { failed, followers } = await this.complete(run, () => run.continueLines(lines));
-    return { count, failed, ...(followers && { followers }) };
+    return { failed, ...(followers && { followers }) };
   }
 
   /** The audit log of redrives, discards and releases, newest first. */

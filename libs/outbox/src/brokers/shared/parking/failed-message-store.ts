@@ -150,10 +150,14 @@ export class FailedMessageStore {
     return rows.map(toParkedMessage);
   }
 
-  /** What an action selects. A discard takes a message that was never tried only by its id, even if it is the first of its aggregate. */
+  /** What an action selects. A discard or a release takes a message that was never tried only by its id, even if it is the first of its aggregate. */
   async keys(filter: ParkedMessageFilter, action?: 'redrive' | 'discard' | 'release'): Promise<readonly ParkedKey[]> {
-    const skipsUntried = action === 'discard';
-    const values = [...(await this.filterValues(filter, skipsUntried)), Number(skipsUntried)];
+    const skipsUntried = action === 'discard' || action === 'release';
+    const values = [
+      ...(await this.filterValues(filter, skipsUntried)),
+      Number(skipsUntried),
+      Number(action === 'release'),
+    ];
     return (await this.query(queries.listParkedKeysSql, values)).map(toParkedKey);
   }
 

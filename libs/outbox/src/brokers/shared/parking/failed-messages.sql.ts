@@ -98,10 +98,14 @@ from (select f.*, case when f.hold is not null then (${firstHeld(names, on, 'f.c
 order by id`;
 }
 
-/** The keys of parked messages. $1 and $2 as in `selected`. If $3 is 1, only ids select a message that was never tried. Locks nothing. */
+/**
+ * The keys of parked messages. $1 and $2 as in `selected`. If $3 is 1, only ids select a message that was never tried.
+ * If $4 is 1, it selects only what can be released. Locks nothing.
+ */
 export function listParkedKeysSql(names: InboxNames, on: Dialect = POSTGRES): string {
   const unnamed = `case when $3::int = 1 then coalesce(f.hold = 'waits', false) else ${isFollower(names, on)} end`;
-  return `select id, consumer_name, message_id, parked_at from ${names.failed} f where ${selected(on, unnamed)} order by id`;
+  return `select id, consumer_name, message_id, parked_at from ${names.failed} f where ${selected(on, unnamed)}
+  and ($4::int = 0 or (f.hold is not null and not ${isFollower(names, on)})) order by id`;
 }
 
 /** The errors of the next 2,000 parked messages after id $1, without followers. Uses the primary key and locks nothing. No rows: the end. */

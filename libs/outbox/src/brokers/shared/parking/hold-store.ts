@@ -103,6 +103,11 @@ export class HoldStore {
     return Number((await this.query(queries.countUntriedSql, consumer, digest))[0]?.total);
   }
 
+  /** How many other messages get their turn when these are redriven, discarded or released. */
+  async countFollowers(ids: readonly string[]): Promise<number> {
+    return Number((await this.query(queries.countFollowersSql, this.dialect.bindIds(ids)))[0]?.total);
+  }
+
   /** The oldest holders of one consumer or of all, and how many there are. */
   async holders(
     consumer: string | undefined,

@@ -12,7 +12,13 @@ import { lastHeld } from '../../../core/inbox/store/inbox.sql.js';
 // a row then sees every message that has joined behind it.
 
 /** Selects the first row of a line from an id on. Deleted rows stay in the index for a while, so a higher id is faster. */
-export function firstHeld({ failed }: InboxNames, on: Dialect, consumer: string, digest: string, from = '0'): string {
+export function firstHeld(
+  { failed }: Pick<InboxNames, 'failed'>,
+  on: Dialect,
+  consumer: string,
+  digest: string,
+  from = '0',
+): string {
   return `select id from ${failed} where consumer_name = ${consumer} and ${on.sortableEqual('aggregate_digest', digest)}
   and hold is not null and id >= ${from} order by aggregate_digest, id limit 1`;
 }
@@ -98,6 +104,14 @@ export function releaseParkedSql(names: InboxNames, on: Dialect = POSTGRES): str
 /** The number of untried messages in the line of consumer $1 and digest $2. Locks nothing. */
 export function countUntriedSql({ failed }: InboxNames): string {
   return `select count(*) as total from ${failed} where consumer_name = $1 and aggregate_digest = $2 and hold is not null and hold = 'waits'`;
+}
+
+/** The number of untried messages that wait behind the holders among the messages $1, and are not among them. Reads every line and locks nothing. */
+export function countFollowersSql({ failed }: InboxNames, on: Dialect = POSTGRES): string {
+  return `select coalesce(sum(untried), 0) as total from (
+  select cast(min(id) as bigint) as holder, count(*) filter (where hold = 'waits' and not (${on.among('id', '$1')})) as untried from ${failed}
+  where hold is not null group by consumer_name, aggregate_digest
+) line where ${on.among('holder', '$1')}`;
 }
 
 /** The oldest $2 holders of consumer $1, or of all if it is null. Each row has the `total` number of holders. Reads every line and locks nothing. */
