@@ -77,7 +77,8 @@ export interface EventDelivery {
 /** What a consumer whose inbox is in the outbox's database did with an event. */
 export interface ConsumerOutcome {
   readonly consumer: string;
-  readonly state: 'processed' | 'retrying' | 'parked';
+  /** `waiting`: it has not been tried, because a parked message holds its aggregate. */
+  readonly state: 'processed' | 'retrying' | 'parked' | 'waiting';
   /** When it was processed or parked, or when it last failed. */
   readonly at: Date;
   /** Failed attempts. Undefined if the inbox has no record of a failure. */
@@ -86,6 +87,8 @@ export interface ConsumerOutcome {
   readonly error?: string;
   /** The id of the parked message, by which it is redriven. */
   readonly parkedId?: string;
+  /** If it is `waiting`, the id of the parked message that holds its aggregate. */
+  readonly heldBy?: string;
 }
 
 /** Who canceled a scheduled event. */

@@ -22,9 +22,12 @@ export class InboxOutcomes {
 
   static async find(client: SqlClient, names: OutboxNames): Promise<InboxOutcomes> {
     const { rows } = await client.query(queries.FIND_INBOXES_SQL, [names.event, MOST_INBOXES + 1]);
-    const inboxes = rows
-      .slice(0, MOST_INBOXES)
-      .map((row) => ({ processed: String(row.processed), failed: String(row.failed), isGranted: row.is_granted }));
+    const inboxes = rows.slice(0, MOST_INBOXES).map((row) => ({
+      processed: String(row.processed),
+      failed: String(row.failed),
+      lacksHolds: row.lacks_holds === true,
+      isGranted: row.is_granted,
+    }));
     const readable = inboxes.filter(({ isGranted }) => isGranted);
     const denied = inboxes.filter(({ isGranted }) => !isGranted).map(({ processed }) => processed);
     return new InboxOutcomes(client, readable, denied, rows.length > MOST_INBOXES);

@@ -80,12 +80,21 @@ function pastSteps({ history = [] }: EventDelivery, actions: readonly DeliveryAc
 }
 
 /** What a consumer did, as the CLI and the dashboard show it. */
-export function consumerStep({ consumer, state, at, attempts = 0, error, parkedId }: ConsumerOutcome): ConsumerStep {
+export function consumerStep({
+  consumer,
+  state,
+  at,
+  attempts = 0,
+  error,
+  parkedId,
+  heldBy,
+}: ConsumerOutcome): ConsumerStep {
   const failures = `${attempts} failed ${attempts === 1 ? 'attempt' : 'attempts'}`;
   const after = attempts === 0 ? '' : ` after ${failures}`;
   const text = {
     processed: `Processed${after}`,
     parked: `Parked as message ${parkedId}${after}`,
+    waiting: `Waits as message ${parkedId} behind parked message ${heldBy}`,
     retrying: `Waits for a redelivery${after}`,
   }[state];
   return { consumer, state, at, text, error };
