@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net';
-import type { INestApplication, ModuleMetadata } from '@nestjs/common';
+import type { INestApplication, ModuleMetadata, Type } from '@nestjs/common';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
@@ -32,6 +32,8 @@ export interface DashboardAppOptions {
   readonly platform?: Platform;
   readonly dashboard?: Partial<OutboxDashboardOptions>;
   readonly destinations?: OutboxRootOptions['destinations'];
+  /** Further classes that are routed to every destination. */
+  readonly events?: readonly Type[];
   readonly listeners?: OutboxRootOptions['listeners'];
   readonly imports?: ModuleMetadata['imports'];
   readonly providers?: ModuleMetadata['providers'];
@@ -72,7 +74,9 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
       OutboxModule.forRoot({
         destinations,
         listeners: options.listeners,
-        routes: [{ events: [OrderNoted, OrderStep, SkippableStep], to: Object.keys(destinations) }],
+        routes: [
+          { events: [OrderNoted, OrderStep, SkippableStep, ...(options.events ?? [])], to: Object.keys(destinations) },
+        ],
         migrate: 'auto',
         dispatcher: { schedule: false },
       }),

@@ -2,6 +2,7 @@ import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-st
 import { printable } from '../../core/support/log-text.js';
 import type { FailureGroup, UngroupedFailures } from '../../operations/search/event-views.js';
 import { withLimit } from '../arguments.js';
+import { blockedByParkedText, findBlockedByParked } from '../blocked-by-parked.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { withFilter } from '../selection.js';
@@ -32,13 +33,15 @@ async function listFailures({
   const groups = found.sort((one, other) => other.count - one.count).slice(0, limit);
   const hasMore = found.length > limit;
   const texts = groups.map((group) => groupText(group, options) + overlapNote(group, found));
+  const blockedByParked = hasInbox && endpoint === undefined ? await findBlockedByParked(session) : undefined;
+  if (blockedByParked !== undefined) texts.push(blockedByParkedText(blockedByParked, options));
   if (session.config?.app === undefined && groups.some(({ state }) => state === 'parked'))
     texts.push(
       'Redriving parked messages needs "app" in the configuration. The dashboard can redrive them without it.',
     );
   if (hasMore) texts.push('There are more groups. Raise --limit to list them.');
   if (ungrouped !== undefined) texts.push(ungroupedText(ungrouped, options));
-  return { data: { groups, hasMore, ungrouped }, text: texts.join('\n\n') || 'No failures.' };
+  return { data: { groups, hasMore, ungrouped, blockedByParked }, text: texts.join('\n\n') || 'No failures.' };
 }
 
 /** No flag selects only the deliveries without an endpoint. */

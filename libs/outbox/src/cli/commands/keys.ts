@@ -1,6 +1,8 @@
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
+import type { Holders } from '../../operations/parked-messages/listed-messages.js';
 import { type Limit, withLimit } from '../arguments.js';
+import { blockedByParkedText, findBlockedByParked } from '../blocked-by-parked.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
@@ -20,7 +22,27 @@ async function blocked({ session, options }: Invocation<BlockedKeyFilter & Limit
   const services = await session.outbox();
   await requireKnownDestination(options.destination, session);
   const keys = await services.blockedKeys.list(filterOf(BLOCKED_KEY_FILTER, options), { limit: options.limit });
-  return { data: { blockedKeys: keys }, text: keys.length === 0 ? 'No blocked aggregates.' : blockedKeyTable(keys) };
+  const ofInbox = options.destination === undefined ? await findBlockedByParked(session, options.limit) : undefined;
+  const blockedByParked = ofInbox && matching(ofInbox, options);
+  const texts = [
+    keys.length > 0 && blockedKeyTable(keys),
+    blockedByParked && blockedByParkedText(blockedByParked, options),
+  ];
+  return {
+    data: { blockedKeys: keys, blockedByParked },
+    text: texts.filter(Boolean).join('\n\n') || 'No blocked aggregates.',
+  };
+}
+
+/** Drops the holders that are known to be of another aggregate. Undefined if none is left. */
+function matching({ holders, total }: Holders, filter: BlockedKeyFilter): Holders | undefined {
+  const kept = holders.filter((holder) =>
+    (['aggregateType', 'aggregateId'] as const).every(
+      (key) => filter[key] === undefined || holder[key] === undefined || holder[key] === filter[key],
+    ),
+  );
+  const left = total - (holders.length - kept.length);
+  return left === 0 ? undefined : { holders: kept, total: left };
 }
 
 async function release({

@@ -14,6 +14,7 @@ import {
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import { durationMs } from '../arguments.js';
+import { blockedByParkedText, findBlockedByParked } from '../blocked-by-parked.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine, forSameTables } from '../command-line.js';
 import type { ConnectionOptions } from '../session.js';
@@ -65,19 +66,27 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
     .map((signs) => rowOf(assessDestination(signs, thresholds, queues, obstacles, firstTickAge), queues, states))
     .sort((one, other) => (one.destination < other.destination ? -1 : 1));
   const relayHealth = activeRelayHealth(await relay.status());
+  const blockedByParked = await findBlockedByParked(session);
   const hasProblem =
+    blockedByParked !== undefined ||
     relayHealth?.status === 'down' ||
     rows.some(isUnhealthy) ||
     (options.strict === true && rows.some(isLaggingWhilePaused));
-  const text = formatStatus(rows, options);
+  const texts = [
+    formatStatus(rows, options),
+    relayHealth && formatRelay(relayHealth),
+    blockedByParked && blockedByParkedText(blockedByParked, options),
+  ];
+  const worst = worstOf(relayHealth ? [...rows, relayHealth] : rows);
   return {
     data: {
       isWrong: hasProblem,
-      status: worstOf(relayHealth ? [...rows, relayHealth] : rows),
+      status: blockedByParked && worst === 'up' ? 'degraded' : worst,
       destinations: rows,
       ...(relayHealth && { relay: relayHealth }),
+      blockedByParked,
     },
-    text: relayHealth === undefined ? text : `${text}\n\n${formatRelay(relayHealth)}`,
+    text: texts.filter(Boolean).join('\n\n'),
     hasProblem,
   };
 }

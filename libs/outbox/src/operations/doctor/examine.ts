@@ -21,6 +21,7 @@ import {
 } from './delivery-checks.js';
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
+import { holdCheck } from './hold-check.js';
 import { indexesCheck } from './index-check.js';
 import { PRIVACY_CHECKS } from './privacy-checks.js';
 import { dedupeWindowCheck, oldDeadLettersCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
@@ -120,6 +121,7 @@ const TABLE_CHECKS: readonly Check[] = [
   dedupeWindowCheck,
   retentionCheck,
   oldDeadLettersCheck,
+  holdCheck,
   partitionsCheck,
   servedRoutesCheck,
   orphansCheck,
@@ -203,7 +205,7 @@ export async function checkAtStart(
 
 /** The checks that need none of the inbox's options, for tables that were found without a configuration. */
 export async function examineInboxTables(examined: Examined): Promise<readonly Finding[]> {
-  const findings = await examine(examined, [...PRIVACY_CHECKS, tableStateCheck]);
+  const findings = await examine(examined, [...PRIVACY_CHECKS, tableStateCheck, holdCheck]);
   return findings.filter(({ status }) => status !== 'ok');
 }
 

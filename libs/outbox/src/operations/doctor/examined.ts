@@ -42,7 +42,7 @@ export interface ExaminedInbox {
   readonly indexes: readonly string[];
   /** The inbox's tables, quoted and qualified. */
   readonly relations: readonly string[];
-  readonly failed: Pick<FailedMessageStore, 'list'>;
+  readonly failed: Pick<FailedMessageStore, 'holds' | 'list'>;
   /** Undefined on SQLite. */
   readonly recovery?: TableRecovery | undefined;
   readonly dedupeWindowMs: number;
@@ -97,7 +97,7 @@ export function examinedInbox(
   { tables, dedupeWindowMs, longestRedeliveryMs }: ResolvedInboxOptions,
 ): ExaminedInbox {
   const names = resolveInboxNames(tables);
-  const indexes = ['processed_at', 'failed_at'].map((suffix) => `${names.schema}.${names.index(suffix)}`);
+  const indexes = ['processed_at', 'failed_at', 'hold'].map((suffix) => `${names.schema}.${names.index(suffix)}`);
   return {
     component,
     failed,
