@@ -2,6 +2,7 @@ import type { BlockedKey } from '../operations/dead-letters/blocked-key.service.
 import type { DestinationState } from '../operations/destinations/destination.service.js';
 import type { DestinationBacklog } from '../operations/health/backlog.service.js';
 import type { DestinationHealth } from '../operations/health/health.service.js';
+import { describeBlockage } from '../operations/parked-messages/listed-messages.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 
@@ -149,6 +150,13 @@ export async function readCounts(
     dead: sum(destinations.map(({ dead }) => dead)),
     parked,
   };
+}
+
+/** Names the oldest aggregate that a parked message holds. Undefined if there is none, or the inbox cannot be read. */
+export async function readInboxBlockage({ inbox }: Pick<DashboardServices, 'inbox'>): Promise<string | undefined> {
+  const { holders = [], total = 0 } = (await inbox?.parked.holders(1).catch(() => undefined)) ?? {};
+  const more = total > 1 ? ` ${total} aggregates are blocked by parked messages.` : '';
+  return holders[0] && `${describeBlockage(holders[0])}.${more}`;
 }
 
 async function countParked({

@@ -12,6 +12,8 @@ export class BlockedKeyController extends ApiController {
     this.replies.json(response, {
       blockedKeys: found.slice(0, LONGEST_LIST),
       hasMore: found.length > LONGEST_LIST,
+      // The inbox may have a database of its own, whose failure must not hide the outbox.
+      blockedByParked: await this.services.inbox?.parked.holders(LONGEST_LIST).catch(() => 'unknown'),
     });
   }
 

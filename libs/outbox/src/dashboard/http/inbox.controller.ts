@@ -12,6 +12,8 @@ import {
   Res,
 } from '@nestjs/common';
 import { logLine } from '../../core/support/log-text.js';
+import { toListed } from '../../operations/parked-messages/listed-messages.js';
+import { countOutcomes } from '../../operations/parked-messages/redrive-counts.js';
 import { type DashboardServices } from '../dashboard-services.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
 
@@ -24,22 +26,20 @@ export class InboxController extends ApiController {
 
   @Get()
   async read(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    Fields.of(query, []);
+    const heldBy = Fields.of(query, ['heldBy']).text('heldBy');
+    if (heldBy !== undefined) requireParkedId(heldBy);
     const { backlog, parked } = this.inbox();
-    const [consumers, found] = await Promise.all([backlog.read(), parked.list({ limit: LONGEST_LIST + 1 })]);
+    const [consumers, found] = await Promise.all([backlog.read(), parked.list({ heldBy, limit: LONGEST_LIST + 1 })]);
     this.replies.json(response, {
       consumers,
-      parked: found.slice(0, LONGEST_LIST).map(({ body, headers: _headers, ...message }) => ({
-        ...message,
-        bodyBytes: body.length,
-      })),
+      parked: found.slice(0, LONGEST_LIST).map(toListed),
       hasMore: found.length > LONGEST_LIST,
     });
   }
 
   @Get('parked/:id/body')
   async body(@Param('id') id: string, @Res() response: unknown): Promise<void> {
-    if (!/^\d{1,18}$/.test(id)) throw new BadRequestException('The id of a parked message must be a number.');
+    requireParkedId(id);
     const [message] = await this.inbox().parked.list({ ids: [id] });
     if (message === undefined)
       throw new NotFoundException(`There is no parked message ${id}. It may have been redriven or discarded.`);
@@ -57,6 +57,7 @@ export class InboxController extends ApiController {
     this.replies.json(response, {
       ids: ids.slice(0, LARGEST_REDRIVE),
       laterIds: ids.slice(LARGEST_REDRIVE),
+      followers: await parked.countFollowers(ids),
     });
   }
 
@@ -65,20 +66,34 @@ export class InboxController extends ApiController {
     const fields = Fields.of(body, ['ids', 'allowOutOfOrder', ...CHANGE]);
     const { ids, change } = await this.readChange(fields, request);
     const options = { allowOutOfOrder: fields.flag('allowOutOfOrder') };
-    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change, options);
+    const result = await this.inbox().parked.redrive({ ids, limit: ids.length }, change, options);
+    const { processed, failed } = result;
     this.logChange('parked messages redriven by an operator', change, {
       processed: processed.length,
       failed: failed.length,
     });
-    this.replies.json(response, { count: processed.length, failed: failed.length });
+    this.replies.json(response, { count: processed.length, ...countOutcomes(result, ids) });
   }
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    this.replies.json(response, await this.unblock('discard', body, request));
+  }
+
+  @Post('release')
+  async release(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
+    this.replies.json(response, await this.unblock('release', body, request));
+  }
+
+  private async unblock(action: 'discard' | 'release', body: unknown, request: unknown): Promise<object> {
     const { ids, change } = await this.readChange(Fields.of(body, ['ids', ...CHANGE]), request);
-    const count = await this.inbox().parked.discard({ ids }, change);
-    this.logChange('parked messages discarded by an operator', change, { count });
-    this.replies.json(response, { count });
+    const { count, ...result } = await this.inbox().parked.unblock(action, { ids }, change);
+    if (action === 'release' && count === 0)
+      throw new ConflictException('The messages no longer block an aggregate. Refresh the page.');
+    this.logChange(`parked messages ${action === 'discard' ? 'discarded' : 'released'} by an operator`, change, {
+      count,
+    });
+    return { count, followers: countOutcomes(result).followers };
   }
 
   private async readChange(fields: Fields, request: unknown) {
@@ -99,6 +114,10 @@ export class InboxController extends ApiController {
     if (inbox === undefined) throw new NotFoundException('This application has no inbox.');
     return inbox;
   }
+}
+
+function requireParkedId(id: string): void {
+  if (!/^\d{1,18}$/.test(id)) throw new BadRequestException('The id of a parked message must be a number.');
 }
 
 function parkedIds(fields: Fields): readonly string[] | undefined {

@@ -2,7 +2,7 @@ import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nest
 import { wallClockMs } from '../../core/support/timing.js';
 import { readAuditPage, summarize } from '../../operations/audit/audit-page.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
-import { DashboardFigures, readCounts, withBlockedKeys } from '../dashboard-figures.js';
+import { DashboardFigures, readCounts, readInboxBlockage, withBlockedKeys } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { Fields, Operator, Replies } from './api-controller.js';
@@ -33,6 +33,7 @@ export class OverviewController {
       replay,
       destinations: await withBlockedKeys(this.services, destinations),
       counts: await readCounts(this.services, destinations),
+      inboxBlockage: await readInboxBlockage(this.services),
       database,
       relay: relay.slot === undefined ? undefined : relayHealthOf(relay),
     });

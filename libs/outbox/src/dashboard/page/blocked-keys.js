@@ -4,6 +4,7 @@ import { button, el } from './dom.js';
 import { deliveryButtons } from './event-actions.js';
 import { aggregateLink, eventsLink } from './event-parts.js';
 import { count, moment, several } from './format.js';
+import { parkedTable } from './inbox.js';
 import { nothing, table } from './table.js';
 
 const COLUMNS = ['Aggregate', 'Destination', { title: 'Waiting', isNumber: true }, 'Blocked by', 'Error', 'Actions'];
@@ -12,16 +13,33 @@ const COLUMNS = ['Aggregate', 'Destination', { title: 'Waiting', isNumber: true 
 export const blockedKeys = {
   title: 'Blocked aggregates',
   load: (_query, signal) => get('blocked-keys', {}, signal),
-  draw: ({ blockedKeys: keys, hasMore }) => [
-    keys.length === 0
-      ? nothing(
+  draw: ({ blockedKeys: keys, hasMore, blockedByParked }) => {
+    const ofInbox = inboxSection(blockedByParked);
+    if (keys.length + ofInbox.length === 0)
+      return [
+        nothing(
           'No aggregate is blocked',
           'An aggregate appears here when one of its events fails and blocks the later ones.',
-        )
-      : table('Blocked aggregates', COLUMNS, keys.map(row), keys.map(idOf)),
-    hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
-  ],
+        ),
+      ];
+    return [
+      keys.length > 0 && table('Blocked aggregates', COLUMNS, keys.map(row), keys.map(idOf)),
+      hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+      ...ofInbox,
+    ];
+  },
 };
+
+function inboxSection(found) {
+  if (found === 'unknown')
+    return [el('p', { class: 'notice' }, 'The inbox could not be read, so its blocked aggregates are not shown.')];
+  if (!found?.total) return [];
+  return [
+    el('h3', {}, 'Blocked by a parked message'),
+    parkedTable('Blocked by a parked message', found.holders),
+    found.total > found.holders.length && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+  ];
+}
 
 const idOf = ({ heldBy }) => heldBy.id;
 

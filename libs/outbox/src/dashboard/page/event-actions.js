@@ -3,7 +3,8 @@ import { openAction } from './action-dialog.js';
 import { post } from './api.js';
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
-import { several } from './format.js';
+import { count, several } from './format.js';
+import { followersRun, followersToRun } from './sentences.js';
 
 /**
  * What an operator can do with a delivery in its state.
@@ -89,7 +90,8 @@ export function openParkedRedrive({ consumer, cause }) {
   /** @type {string[]} */
   let ids = [];
   let idsPerRequest = 0;
-  let [processed, failed] = [0, 0];
+  let [processed, failed, leftOut] = [0, 0, 0];
+  const followers = { processed: 0, failed: 0, waiting: 0 };
   openAction({
     title: 'Redrive parked messages',
     verb: 'Redrive',
@@ -99,7 +101,10 @@ export function openParkedRedrive({ consumer, cause }) {
       idsPerRequest = selected.ids.length;
       return {
         isPossible: ids.length > 0,
-        lines: [`"${consumer}" processes ${several(ids.length, 'message')} now, in this process.`],
+        lines: [
+          `"${consumer}" processes ${several(ids.length, 'message')} now, in this process.`,
+          ...followersToRun(selected.followers),
+        ],
       };
     },
     perform: async (change) => {
@@ -108,8 +113,16 @@ export function openParkedRedrive({ consumer, cause }) {
         const done = await post('inbox/redrive', { ids: ids.slice(0, idsPerRequest), ...change });
         processed += done.count;
         failed += done.failed;
+        leftOut += done.leftOut ?? 0;
+        followers.processed += done.followers?.processed ?? 0;
+        followers.failed += done.followers?.failed ?? 0;
+        followers.waiting += done.followers?.waiting ?? 0;
       }
-      return `${processed} processed, ${failed} failed again.`;
+      const notRun =
+        leftOut === 0
+          ? ''
+          : ` ${count(leftOut)} left out to keep the order. Redrive them one by one in the Inbox tab to see why.`;
+      return `${processed} processed, ${failed} failed again.${followersRun(followers)}${notRun}`;
     },
   });
 }

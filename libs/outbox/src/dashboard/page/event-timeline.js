@@ -86,7 +86,9 @@ function consumerSection(step) {
       {},
       el('strong', {}, `Consumer ${consumer}`),
       stateTag(state),
-      state === 'parked' && page.hasInbox && el('a', { href: '#inbox' }, 'Show parked messages'),
+      (state === 'parked' || state === 'waiting') &&
+        page.hasInbox &&
+        el('a', { href: '#inbox' }, 'Show parked messages'),
     ),
     el('ol', {}, stepItem(step)),
   );

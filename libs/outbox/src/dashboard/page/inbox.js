@@ -1,20 +1,28 @@
-import { openAction, outOfOrderChoice } from './action-dialog.js';
-import { get, post } from './api.js';
+import { get } from './api.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
-import { count, moment, several } from './format.js';
+import { time } from './event-parts.js';
+import { count, several } from './format.js';
+import { openParkedAction } from './parked-action.js';
 import { hiddenPayload } from './payload.js';
 import { facts, nothing, table } from './table.js';
 
 const number = (title) => ({ title, isNumber: true });
-const CONSUMER_COLUMNS = ['Consumer', ...['Processed in 5 min', 'Failing', 'Parked'].map(number)];
-const PARKED_COLUMNS = ['Id', 'Consumer', 'Event', 'Error', number('Attempts'), 'Parked', 'Actions'];
+const CONSUMER_COLUMNS = ['Consumer', ...['Processed in 5 min', 'Failing', 'Parked', 'Waiting'].map(number)];
+const PARKED_COLUMNS = ['Id', 'Consumer', 'Event', 'Aggregate', 'Error', number('Attempts'), 'Parked', 'Actions'];
 
-/** What this application consumes. */
+/** What this application consumes. With `heldBy`, the messages that wait behind that one. */
 export const inbox = {
   title: 'Inbox',
-  load: (_query, signal) => get('inbox', {}, signal),
-  draw: ({ consumers, parked, hasMore }) => [
+  load: ({ heldBy }, signal) => get('inbox', heldBy === undefined ? {} : { heldBy }, signal),
+  draw: ({ consumers, parked, hasMore }, { heldBy }) => [
+    ...(heldBy === undefined ? everything(consumers, parked) : followersOf(heldBy, parked)),
+    hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+  ],
+};
+
+function everything(consumers, parked) {
+  return [
     consumers.length === 0
       ? nothing(
           'No recent activity',
@@ -23,61 +31,81 @@ export const inbox = {
       : table(
           'Consumers',
           CONSUMER_COLUMNS,
-          consumers.map((one) => [one.consumer, count(one.processed), count(one.failing), count(one.parked)]),
+          consumers.map((one) => [
+            one.consumer,
+            ...[one.processed, one.failing, one.parked, one.waiting].map((total) => count(total)),
+          ]),
         ),
     el('h3', {}, 'Parked messages'),
     parked.length === 0
       ? nothing('No message is parked', 'A broker message is parked when its handler has failed too many times.')
-      : table('Parked messages', PARKED_COLUMNS, parked.map(row), parked.map(idOf)),
-    hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
-  ],
-};
+      : parkedTable('Parked messages', parked),
+  ];
+}
+
+function followersOf(id, messages) {
+  return [
+    el('p', {}, el('a', { href: '#inbox' }, 'Show parked messages')),
+    el('h3', {}, `Waiting behind message ${id}`),
+    messages.length === 0
+      ? nothing('Nothing waits', 'The message may have been redriven, released or discarded.')
+      : parkedTable('Waiting messages', messages),
+  ];
+}
+
+export function parkedTable(label, messages) {
+  return table(label, PARKED_COLUMNS, messages.map(row), messages.map(idOf));
+}
 
 const idOf = ({ id }) => id;
 
 function row(message) {
-  const { id, consumer, eventType, messageId, error, attempts, parkedAt } = message;
+  const { id, consumer, eventType, messageId, error, attempts, parkedAt, followers, heldBy } = message;
+  const isFollower = heldBy !== undefined && attempts === 0;
   const action = (verb, style) =>
     button(verb, {
       class: style,
-      'aria-label': `${verb} parked message ${id}`,
-      onclick: () => act(verb.toLowerCase(), message),
+      'aria-label': `${verb} ${isFollower ? 'waiting' : 'parked'} message ${id}`,
+      onclick: () => openParkedAction(verb, message),
     });
   return [
     button(id, { class: 'link', 'aria-label': `Show parked message ${id}`, onclick: () => show(message) }),
     consumer,
     el('div', {}, eventType ?? '?', el('div', { class: 'minor' }, messageId)),
-    el('div', { class: 'error-text' }, error),
+    aggregateCell(message),
+    isFollower
+      ? el('span', { class: 'state', 'data-state': 'waiting' }, 'Waiting')
+      : el('div', { class: 'error-text' }, error),
     count(attempts),
-    moment(parkedAt),
-    el('div', { class: 'row-acts' }, action('Redrive'), action('Discard', 'danger-quiet')),
+    time(parkedAt),
+    el(
+      'div',
+      { class: 'row-acts' },
+      !isFollower && action('Redrive'),
+      followers !== undefined && action('Release', 'danger-quiet'),
+      action('Discard', 'danger-quiet'),
+    ),
   ];
 }
 
-function act(verb, { id, consumer, eventType }) {
-  const isRedrive = verb === 'redrive';
-  const outOfOrder = outOfOrderChoice();
-  openAction({
-    title: `${isRedrive ? 'Redrive' : 'Discard'} parked message ${id}`,
-    verb: isRedrive ? 'Redrive' : 'Discard',
-    isDangerous: !isRedrive,
-    fields: isRedrive ? [outOfOrder.field] : [],
-    describe: async () => ({
-      lines: [
-        isRedrive
-          ? `Message ${id} (${eventType ?? '?'}) will be processed by "${consumer}" now, in this process.`
-          : `Message ${id} (${eventType ?? '?'}) will be deleted permanently; "${consumer}" will never process it.`,
-      ],
-    }),
-    perform: async (change) => {
-      const done = await post(`inbox/${verb}`, { ids: [id], ...change, allowOutOfOrder: outOfOrder.value() });
-      if (!isRedrive) return `Message ${id} was discarded.`;
-      return done.count > 0 ? `Message ${id} was processed.` : `Message ${id} has failed again and stays parked.`;
-    },
-  });
+function aggregateCell({ id, aggregateType, aggregateId, followers, heldBy }) {
+  const waiting = `${count(followers ?? 0)} waiting`;
+  return el(
+    'div',
+    {},
+    aggregateId === undefined ? 'Unknown' : `${aggregateType} ${aggregateId}`,
+    followers !== undefined &&
+      el(
+        'div',
+        { class: 'minor' },
+        'Blocked, ',
+        followers === 0 ? waiting : el('a', { href: `#inbox?heldBy=${id}` }, waiting),
+      ),
+    heldBy !== undefined && el('div', { class: 'minor' }, `Blocked by message ${heldBy}`),
+  );
 }
 
-function show({ id, source, contentType, error, bodyBytes }) {
+function show({ id, source, contentType, error, bytes }) {
   const { body } = openDialog(`Parked message ${id}`, { wide: true });
   body.append(
     facts([
@@ -85,6 +113,6 @@ function show({ id, source, contentType, error, bodyBytes }) {
       ['Content type', contentType],
       ['Error', error],
     ]),
-    hiddenPayload(`inbox/parked/${encodeURIComponent(id)}/body`, several(bodyBytes, 'byte')),
+    hiddenPayload(`inbox/parked/${encodeURIComponent(id)}/body`, several(bytes, 'byte')),
   );
 }

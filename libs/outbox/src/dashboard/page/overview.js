@@ -19,6 +19,7 @@ import { state } from './state.js';
  * @property {DashboardCounts} counts
  * @property {RelayHealth} [relay]
  * @property {string} [database]
+ * @property {string} [inboxBlockage]
  */
 
 const KEPT_MS = 3_600_000;
@@ -50,7 +51,7 @@ export function drawOverview(overview) {
   showLine('database', database && `Database problem: ${database}`);
   showLine('freshness', `as of ${moment(at)}`);
   table.show(destinations, { samples, nowMs: Date.parse(at) });
-  return [totals(overview), table.element];
+  return [totals(overview), blockage(overview), table.element];
 }
 
 /** @param {string} why */
@@ -93,6 +94,12 @@ function showLine(id, text) {
 /** @param {string} id */
 function part(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id)); // index.html has each of them
+}
+
+/** @param {OverviewData} overview */
+function blockage({ inboxBlockage }) {
+  const link = el('a', { href: '#blocked-aggregates' }, 'Show blocked aggregates');
+  return inboxBlockage === undefined ? '' : el('p', { class: 'notice' }, `${inboxBlockage} `, link);
 }
 
 /** Each total links to its list. @param {OverviewData} overview */

@@ -84,6 +84,17 @@ function blockage({ heldBy, followers, aggregateType, aggregateId }) {
   return `Dead letter ${heldBy.eventId} blocks ${several(followers, 'later event')} of ${aggregate}. Redrive or discard it, or release the aggregate.`;
 }
 
+/** The line of a confirmation about the messages that wait behind the selected ones, if there are any. */
+export function followersToRun(total) {
+  return total === 0 ? [] : [`${several(total, 'waiting message')} will then be processed in order, in this process.`];
+}
+
+/** A sentence to append to the result of an action, or nothing. */
+export function followersRun({ processed = 0, failed = 0, waiting = 0 } = {}) {
+  if (processed + failed + waiting === 0) return '';
+  return ` Waiting messages: ${count(processed)} processed, ${count(failed)} failed, ${count(waiting)} still waiting.`;
+}
+
 /** Whether the WAL is read, by whom, and what that holds back. */
 export function relayLine({ status, reasons, reader, unreadBytes = 0, retainedBytes = 0 }) {
   const held = `${size(unreadBytes)} of WAL unread, ${size(retainedBytes)} retained.`;
