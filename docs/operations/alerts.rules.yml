@@ -111,7 +111,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.messaging_consumer_group_name }} parked messages that it could not process."
-          description: Run "outbox inbox parked", then redrive or discard them.
+          description: Run "outbox inbox parked", fix the cause and redrive them. Each one may block an aggregate.
 
       # A listener is both a consumer and a destination. The rules of the outbox report its failures, so the next two do not.
       - alert: InboxRefusesMessages
