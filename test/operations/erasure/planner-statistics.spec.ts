@@ -132,7 +132,7 @@ describe.each(['database.sql', 'partitioned.sql'])('an upgrade of the %s of 0.10
         where relnamespace = 'public'::regnamespace and relname ~ '^(outbox|processed)' order by relname`);
     const before = await relations();
     await owner.runMigrations();
-    expect(await relations()).toEqual(before);
+    expect((await relations()).filter(({ relname }) => relname !== 'processed_events_hold')).toEqual(before);
     const left = (await sampled()).filter((name) => !OF_APPLICATION.includes(name));
     expect(
       left.filter((name) => !/^outbox_(event.*[.]headers|delivery.last_error|delivery_operation.details)$/.test(name)),

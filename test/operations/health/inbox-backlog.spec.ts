@@ -43,8 +43,8 @@ async function readBacklog(
 
 describe('the inbox backlog', () => {
   const expected = [
-    { consumer: 'shipping', processed: 1, failing: 1, parked: 0 },
-    { consumer: 'stock', processed: 0, failing: 1, parked: 1 },
+    { consumer: 'shipping', processed: 1, failing: 1, parked: 0, waiting: 0 },
+    { consumer: 'stock', processed: 0, failing: 1, parked: 1, waiting: 0 },
   ];
 
   it('counts the recently processed, failing and parked messages of each consumer on PostgreSQL', async () => {

@@ -102,7 +102,7 @@ describe.skipIf(REDIS.mayLack).each([
     const degraded = {
       status: 'degraded',
       conditions: ['blocked'],
-      reasons: [expect.stringMatching(new RegExp(`"ledger".*parked message ${id} .*2 waiting`))],
+      reasons: [expect.stringMatching(new RegExp(`parked message ${id} .*"ledger", with 2 waiting`))],
     };
     await expect.poll(health, PATIENT).toMatchObject(degraded);
     const other = (await startProcess()).get(InboxHealthService);

@@ -1,10 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type InboxSource,
-  NonRetryableError,
-  ParkedMessageService,
-  RetryLaterError,
-} from 'nestjs-transactional-outbox';
+import { type InboxSource, RetryLaterError } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { JETSTREAM, RABBITMQ, REDIS, withoutSequences } from './brokers.js';
@@ -44,17 +39,6 @@ for (const broker of [...BROKERS, ...BROKERS.map(withoutSequences)]) {
         expect((await ledger.effects()).slice(2)).toEqual(['a:1', 'a:2', 'a:3']);
       },
     );
-
-    it('are not blocked by a parked event of their aggregate, and a redrive that allows it applies the parked event after them', async () => {
-      const [queue, ledger] = [await broker.open(), await openLedger()];
-      await publish(queue, 'a:1', 'a:2');
-      const service = await ledger.start(queue.consumer(), {
-        work: (step, { number }) => step === 'a:1' && number === 1 && Promise.reject(new NonRetryableError('no')),
-      });
-      await expect.poll(ledger.effects, PATIENT).toEqual(['a:2']);
-      await service.get(ParkedMessageService).redrive({}, {}, { allowOutOfOrder: true });
-      expect(await ledger.effects()).toEqual(['a:2', 'a:1']);
-    });
   });
 }
 

@@ -132,7 +132,7 @@ where (length(s.sequence), s.sequence) <= (length(excluded.sequence), excluded.s
 
 it.skipIf(REDIS.mayLack).each([
   ['skip', ['4@40', '2@100', '5@110'], []],
-  ['park', ['4@40', '5@110'], [{ error: expect.stringContaining('restored') }]],
+  ['park', ['4@40'], [{ error: expect.stringContaining('restored'), followers: 1 }]],
 ] as const)('%s: a broker message with a reused sequence is not dropped', async (onStale, effects, parked) => {
   const [queue, ledger] = [await REDIS.open(), await openLedger()];
   for (const step of ['4@40', '2@100', '5@110']) {
@@ -141,7 +141,6 @@ it.skipIf(REDIS.mayLack).each([
     await publishOne(queue.transport, outgoingEvent(envelope));
   }
   const service = await ledger.start(queue.consumer(), { consumer: { onStale } });
-  await expect.poll(ledger.effects, PATIENT).toContain('5@110');
-  expect(await ledger.effects()).toEqual(effects);
-  expect(await service.get(ParkedMessageService).list()).toMatchObject(parked);
+  await expect.poll(() => service.get(ParkedMessageService).list(), PATIENT).toMatchObject(parked);
+  await expect.poll(ledger.effects, PATIENT).toEqual(effects);
 });

@@ -79,11 +79,12 @@ describe.skipIf(RABBITMQ.mayLack)('RabbitMQ', () => {
     let isBroken = true;
     const work = (step: string) => isBroken && step === 'a:1' && Promise.reject(new Error('failed'));
     const service = await ledger.start(queue.consumer(), { work, inbox: { parkAfter: 1 } });
+    const parked = service.get(ParkedMessageService);
     await publish(queue, 'a:1', 'a:2');
+    await expect.poll(() => parked.release({}), PATIENT).toBe(1);
     await expect.poll(ledger.effects, PATIENT).toEqual(['a:2']);
     isBroken = false;
 
-    const parked = service.get(ParkedMessageService);
     expect((await parked.redrive()).failed).toHaveLength(1);
     expect(await parked.list()).toMatchObject([STALE]);
     expect((await parked.redrive({}, {}, { allowOutOfOrder: true })).processed).toHaveLength(1);

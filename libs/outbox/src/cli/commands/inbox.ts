@@ -178,7 +178,7 @@ async function readRemaining(holds: HoldStore, lines: readonly Line[]): Promise<
   const next: Remaining['next'][number][] = [];
   for (const line of lines) {
     const first = await holds.next(line);
-    if (first?.untried) next.push({ id: first.id, error: first.error });
+    if (first?.isUntried) next.push({ id: first.id, error: first.error });
     if (first !== undefined) waiting += await holds.countUntried(line);
   }
   return { waiting, next };

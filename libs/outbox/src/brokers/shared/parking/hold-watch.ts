@@ -60,12 +60,12 @@ export class HoldWatch {
     for (const consumer of this.consumers) {
       const { holders, total } = await this.store.holders(consumer, MAX_LISTED_HOLDERS);
       reasons.push(...holders.map(describeHolder));
-      if (total > holders.length) reasons.push(`consumer "${consumer}" holds ${total} aggregates in all`);
+      if (total > holders.length) reasons.push(`${total} aggregates are blocked at consumer "${consumer}"`);
     }
     return reasons;
   }
 }
 
 function describeHolder({ consumer, id, messageId, followers }: Holder): string {
-  return `consumer "${consumer}" holds an aggregate behind parked message ${id} (event ${messageId}), with ${followers} waiting. Fix the cause and redrive that message`;
+  return `parked message ${id} (event ${messageId}) blocks its aggregate at consumer "${consumer}", with ${followers} waiting. Fix the cause and redrive it`;
 }

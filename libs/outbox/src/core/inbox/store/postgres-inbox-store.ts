@@ -63,7 +63,7 @@ export class PostgresInboxStore implements InboxStore {
       first?.result ?? transactionClientOf(manager, limits.waitMs).query(() => this.recordQuery(entry, limits));
     const { rows } = await result;
     const row = rows[0] as unknown as RecordRow;
-    if (row.is_recorded) return { isRecorded: true, isHeld: row.held !== null };
+    if (row.is_recorded) return row.held === null ? { isRecorded: true } : { isRecorded: true, isHeld: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
   }
 
