@@ -287,10 +287,13 @@ create table processed_events_failed (
   headers jsonb,
   body bytea,
   aggregate_digest text,
+  hold text,
+  arrival bytea,
   UNIQUE (consumer_name, message_id),
   PRIMARY KEY (id)
 );
 CREATE INDEX processed_events_failed_at ON processed_events_failed USING btree (failed_at);
+CREATE INDEX processed_events_hold ON processed_events_failed USING btree (consumer_name, aggregate_digest, id) WHERE hold IS NOT NULL;
 
 create table processed_events_operation (
   id integer not null generated always as identity,

@@ -76,7 +76,7 @@ async function held(
   const [queue, database] = [await openRedis(), await createMigratedDatabase()];
   onTestFinished(() => database.drop());
   await database.query('create table effects (id serial, step int unique deferrable initially deferred)');
-  const imports = [OutboxModule.forRoot({ listeners: true, dispatcher: { enabled: false } })];
+  const imports = [OutboxModule.forRoot({ listeners: true })];
   const module = await Test.createTestingModule({
     imports: inboxImports(database, { database, imports, inbox: { parkAfter: 2, redeliveryBaseMs: 20, ...inbox } }),
     controllers: [Accounts],
