@@ -103,10 +103,12 @@ describe.each(WRITTEN)('the events without a sequence in $dump of $release', (re
     });
   });
 
-  it('stay parked if a newer one was applied, unless the operator allows it', async () => {
+  it('stay parked, because a newer one may have been applied, unless the operator allows it', async () => {
     const [parked, { steps }] = [app.module.get(ParkedMessageService), app.module.get(Statements)];
-    await parked.redrive({ consumer: 'statements' }, CHANGE);
-    expect(await parked.list({ consumer: 'statements' })).toMatchObject([{ error: expect.stringContaining('stale') }]);
+    const messages = await parked.list({ consumer: 'statements' });
+    expect(await parked.redrive({ consumer: 'statements' }, CHANGE)).toMatchObject({ leftOut: [messages[0]?.id] });
+    expect(await parked.list({ consumer: 'statements' })).toEqual(messages);
+    expect(steps).toEqual([]);
     await parked.redrive({ consumer: 'statements' }, CHANGE, { allowOutOfOrder: true });
     expect(steps).toEqual([1]);
   });

@@ -1,4 +1,5 @@
-import { outboxMigrations } from 'nestjs-transactional-outbox';
+import { inboxMigrations, outboxMigrations, SchemaVersionError } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
 import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.js';
 import type { TestDatabase } from '../support/database.js';
@@ -7,9 +8,12 @@ import { DATABASES, restoreDatabase } from './released-files.js';
 
 /** The last release that lacks the newest outbox migration. */
 const BEFORE_NEWEST = '0.10.0';
+/** The last release that lacks the newest inbox migration. */
+const BEFORE_NEWEST_OF_INBOX = '0.11.0';
 
-/** The columns, functions, triggers and schema versions, one line each. */
+/** The columns, indexes, functions, triggers and schema versions, one line each. */
 const CATALOG = `select table_name || '.' || column_name as line from information_schema.columns where table_schema = 'public'
+  union all select indexdef from pg_indexes where schemaname = 'public'
   union all select proname || ' ' || md5(prosrc) from pg_proc where pronamespace = 'public'::regnamespace
   union all select pg_get_triggerdef(oid) from pg_trigger where not tgisinternal
   union all select concat_ws(' ', component, version, compatible_from) from outbox_schema_version
@@ -40,6 +44,42 @@ it.each(DATABASES.filter(({ release }) => release === BEFORE_NEWEST))(
     expect(await readQueue(database)).toEqual(queue);
 
     await runner.manager.transaction(async () => newest?.up(runner));
+    expect(await database.query(CATALOG)).toEqual(migrated);
+  },
+);
+
+it.each(DATABASES.filter(({ release }) => release === BEFORE_NEWEST_OF_INBOX))(
+  'reverting the newest inbox migration restores the schema of $dump of $release, unless messages are parked',
+  async (released) => {
+    const database = await restoreDatabase(released);
+    onTestFinished(() => database.drop());
+    const dataSource = await new DataSource({ type: 'postgres', url: database.url }).initialize();
+    onTestFinished(() => dataSource.destroy());
+    const [newest] = inboxMigrations()
+      .slice(-1)
+      .map((Migration) => new Migration());
+    const runner = dataSource.createQueryRunner();
+    const migrate = (direction: 'up' | 'down'): Promise<unknown> =>
+      runner.manager.transaction(async () => newest?.[direction](runner));
+    const readFailures = (): Promise<Record<string, unknown>[]> =>
+      database.query('select * from processed_events_failed order by id');
+    const [original, failures] = [await database.query(CATALOG), await readFailures()];
+
+    await migrate('up');
+    const migrated = await database.query(CATALOG);
+    expect(migrated).not.toEqual(original);
+    const refused = migrate('down');
+    await expect(refused).rejects.toThrow(SchemaVersionError);
+    await expect(refused).rejects.toThrow('parked messages');
+    expect(await database.query(CATALOG)).toEqual(migrated);
+    expect(await readFailures()).toEqual(failures.map((row) => ({ ...row, hold: null, with_globals: null })));
+
+    await database.query('delete from processed_events_failed where parked_at is not null');
+    await migrate('down');
+    expect(await database.query(CATALOG)).toEqual(original);
+    expect(await readFailures()).toEqual(failures.filter((row) => row.parked_at === null));
+
+    await migrate('up');
     expect(await database.query(CATALOG)).toEqual(migrated);
   },
 );
