@@ -6,7 +6,7 @@ const ACTIVE = 'activeConsumer: true,';
 
 /**
  * Writes the first code block of "Publishing" and of "Consuming" of each transport page to a file. Returns the paths. Redis and
- * JetStream consumers compete, except in the setup `redis-ordered`.
+ * JetStream consumers compete, except in the setups `redis-ordered` and `<page>-unchanged`.
  */
 export async function extractDocumentedSetups() {
   const folder = fileURLToPath(new URL('dist/documented/', import.meta.url));
@@ -24,6 +24,7 @@ export async function extractDocumentedSetups() {
       if (code === undefined) throw new Error(`docs/transports/${page}.md has no code block under "${section}".`);
       const competing = code.replace(ACTIVE, 'activeConsumer: false,');
       await write(`${page}-${section.toLowerCase()}`, competing);
+      await write(`${page}-unchanged-${section.toLowerCase()}`, code);
       if (page === 'redis-streams') await write(`redis-cluster-${section.toLowerCase()}`, withCluster(competing));
       if (page === 'redis-streams') await write(`redis-ordered-${section.toLowerCase()}`, withConcurrency(code));
     }
