@@ -1,6 +1,7 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect, nanos } from '@nats-io/transport-node';
 import { mayLackNatsServer, startNatsServer } from '../../../support/nats-server.js';
+import { IS_LONG_RUN } from '../../../support/shipping-effects.js';
 import { describeOver, REDELIVERY_LIMIT } from './scene.js';
 
 const PLACE = 'orders';
@@ -9,6 +10,7 @@ describeOver('JetStream', {
   fault: 'SIGKILL of the broker',
   isSkipped: mayLackNatsServer,
   keepsOrder: false,
+  testsHolds: IS_LONG_RUN,
   async open() {
     const server = await startNatsServer();
     const connection = await connect({ servers: server.url });

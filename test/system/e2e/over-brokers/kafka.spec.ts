@@ -6,9 +6,10 @@ describeOver('Kafka', {
   fault: 'SIGKILL of the only broker',
   isSkipped: installedServer('kafka').mayLack,
   keepsOrder: true,
+  testsHolds: true,
   async open() {
     const cluster = await startKafka();
-    await cluster.createTopics(['outbox.event.order', 'order.step']);
+    await cluster.createTopics(['outbox.event.order', 'order.step', 'order.changed']);
     return {
       env: { PAGE: 'kafka', KAFKA_BROKERS: cluster.brokers.join() },
       async interrupt() {

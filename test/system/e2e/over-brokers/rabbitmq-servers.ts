@@ -6,6 +6,7 @@ export function describeOverRabbitmq(version: '4' | 'system'): void {
     fault: 'SIGKILL of the broker',
     isSkipped: version === '4' ? rabbitmq4.mayLack : mayLackRabbitmqServer,
     keepsOrder: false,
+    testsHolds: version === '4',
     async open() {
       const server = await startRabbitmqServer(version);
       return { env: { PAGE: 'rabbitmq', RABBITMQ_URL: server.url }, interrupt: server.restart, close: server.stop };

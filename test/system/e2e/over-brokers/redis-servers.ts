@@ -6,6 +6,7 @@ export function describeOverRedis(flavour: RedisFlavour): void {
     fault: 'SIGKILL of the broker',
     isSkipped: mayLackRedis(flavour),
     keepsOrder: false,
+    testsHolds: flavour === 'redis',
     relay: flavour === 'redis' ? 'wal' : 'poll',
     async open() {
       const server = await startRedisServer(flavour);

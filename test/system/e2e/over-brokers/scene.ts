@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Relay, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { closedAfterTest } from '../../../brokers/shared/server-harness.js';
 import { type ChildProgram, startChild } from '../../../support/child-process.js';
 import type { TestDatabase } from '../../../support/database.js';
 import { letInAgain, shutOut } from '../../../support/database-access.js';
@@ -13,6 +14,7 @@ import {
   reportFaultRun,
   tallyEffects,
 } from '../../../support/shipping-effects.js';
+import { runHolds } from '../../faults/holds/broker-run.js';
 
 /** Set on brokers that limit redeliveries only on request. */
 export const REDELIVERY_LIMIT = 5;
@@ -46,6 +48,8 @@ export interface SceneOptions {
   readonly isSkipped: boolean;
   /** Whether consumers get the events of an order in their order, however many consumers there are. */
   readonly keepsOrder: boolean;
+  /** Whether to add the run with parked messages, on a broker of its own. */
+  readonly testsHolds?: boolean;
   /** How the queue is filled unless OUTBOX_TEST_RELAY says otherwise; default `poll`. */
   readonly relay?: Relay;
   open(): Promise<BrokerScene>;
@@ -133,6 +137,14 @@ export function describeOver(name: string, { fault, isSkipped, keepsOrder, open,
       if (keepsOrder) expect(tally.outOfOrder).toBe(0);
     });
   });
+
+  if (options.testsHolds) {
+    it.skipIf(isSkipped)(
+      `held aggregates keep their order over ${name}, when replicas and operators are killed`,
+      { timeout: 1_200_000 },
+      async () => runHolds(name, closedAfterTest(await open()).env),
+    );
+  }
 }
 
 async function emitOrders(queue: OutboxQueue, transactions: number): Promise<void> {

@@ -1,5 +1,6 @@
 import { SQS } from '@aws-sdk/client-sqs';
 import { ACCOUNT } from '../../../processes/broker-choice.js';
+import { IS_LONG_RUN } from '../../../support/shipping-effects.js';
 import { mayLackElasticmq, startElasticmq } from '../../../support/sqs-emulators.js';
 import { startTcpProxy } from '../../../support/tcp-proxy.js';
 import { cutConnections } from './cut-connections.js';
@@ -9,6 +10,7 @@ describeOver('an SQS FIFO queue (ElasticMQ)', {
   fault: 'all connections cut',
   isSkipped: mayLackElasticmq,
   keepsOrder: true,
+  testsHolds: IS_LONG_RUN,
   async open() {
     const server = await startElasticmq();
     const proxy = await startTcpProxy(server.url);
