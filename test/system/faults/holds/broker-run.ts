@@ -9,7 +9,14 @@ import type { TestDatabase } from '../../../support/database.js';
 import { type OutboxQueue, startOutboxQueue } from '../../../support/outbox-queue.js';
 import { SeededRandom } from '../../../support/seeded-random.js';
 import { IS_LONG_RUN, reportFaultRun } from '../../../support/shipping-effects.js';
-import { countChanges, createDatabaseWithHistory, eventsWith, findViolations, readHistory } from './history.js';
+import {
+  countChanges,
+  createDatabaseWithHistory,
+  eventsWith,
+  findLost,
+  findViolations,
+  readHistory,
+} from './history.js';
 
 const AGGREGATES = IS_LONG_RUN ? 30 : 12;
 const STEPS_PER_WAVE = 4;
@@ -68,7 +75,8 @@ export async function runHolds(name: string, broker: Environment): Promise<void>
   await expect.poll(parked, PATIENT).toEqual([]);
 
   const history = await readHistory(shipping);
-  const violations = findViolations(traffic.aggregates, history);
+  const lost = findLost(traffic.aggregates.flat(), history).map((id) => `${id} is lost`);
+  const violations = [...findViolations(traffic.aggregates, history), ...lost];
   const { erased, released, ...counts } = countChanges(history);
   const events = traffic.aggregates.flat().length;
   const kills = { replicaKills: replicas.kills, operatorKills: operators.kills };
@@ -95,6 +103,7 @@ class Traffic {
   async sendWave(): Promise<void> {
     for (let count = 0; count < STEPS_PER_WAVE; count += 1) await this.emitStep();
     await expect.poll(() => this.countUnreceived(), PATIENT).toBe(0);
+    expect(findViolations(this.aggregates, await readHistory(this.shipping))).toEqual([]);
   }
 
   private async emitStep(): Promise<void> {

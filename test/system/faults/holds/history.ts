@@ -9,6 +9,8 @@ import { createMigratedDatabase, type TestDatabase } from '../../../support/data
  */
 export type Change = 'applied' | 'parked' | 'followed' | 'redriven' | 'resumed' | 'discarded' | 'released' | 'erased';
 
+const GIVEN_UP: readonly Change[] = ['discarded', 'released', 'erased'];
+
 export type Entry = {
   readonly eventId: string;
   readonly change: Change;
@@ -73,7 +75,7 @@ export function countChanges(history: readonly Entry[]): Record<Change, number> 
 }
 
 /**
- * Checks a finished run. An event that an operator has given up has no place in the order, because its broker can deliver it again.
+ * Checks the history so far. An event that an operator has given up has no place in the order, because its broker can deliver it again.
  *
  * @param aggregates the event ids of each aggregate, in their order.
  */
@@ -92,7 +94,13 @@ export function findViolations(aggregates: readonly (readonly string[])[], histo
     if (change === 'discarded' && wasUntried) violations.push(`${eventId} was discarded without an attempt`);
     if ((change === 'discarded' || change === 'released') && wasBehind)
       violations.push(`${eventId} was ${change} behind a holder`);
-    if (change === 'discarded' || change === 'released' || change === 'erased') givenUp.add(eventId);
+    if (GIVEN_UP.includes(change)) givenUp.add(eventId);
   }
-  return [...violations, ...[...earlierOf.keys()].filter(isUnfinished).map((id) => `${id} is lost`)];
+  return violations;
+}
+
+/** The events of a finished run that were neither applied nor given up. */
+export function findLost(ids: readonly string[], history: readonly Entry[]): string[] {
+  const finished = eventsWith(history, 'applied', ...GIVEN_UP);
+  return ids.filter((id) => !finished.has(id));
 }

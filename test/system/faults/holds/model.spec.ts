@@ -2,7 +2,14 @@ import { expect, it } from 'vitest';
 import type { TestDatabase } from '../../../support/database.js';
 import { SeededRandom } from '../../../support/seeded-random.js';
 import { IS_LONG_RUN, reportFaultRun } from '../../../support/shipping-effects.js';
-import { countChanges, createDatabaseWithHistory, type Entry, findViolations, readHistory } from './history.js';
+import {
+  countChanges,
+  createDatabaseWithHistory,
+  type Entry,
+  findLost,
+  findViolations,
+  readHistory,
+} from './history.js';
 import { type ModelProcess, startModelProcess } from './model-process.js';
 import { interleave } from './stepped-connections.js';
 
@@ -24,6 +31,11 @@ interface World {
   readonly replica: ModelProcess;
   readonly operators: readonly [ModelProcess, ModelProcess];
   readonly faults: { redeliveries: number; interruptedReplicas: number; interruptedOperators: number };
+}
+
+/** An erasure can deadlock with the parking of a redelivered follower. It is then rolled back, and has changed nothing. */
+function ignoreDeadlock(error: unknown): void {
+  if (Object(error).code !== '40P01') throw error;
 }
 
 /** The events of one aggregate. In each turn some arrive, while up to two operators act. */
@@ -66,6 +78,7 @@ class Run {
     violations.push(...left.filter(({ hold }) => hold !== null).map((row) => `${row.message_id} stays parked`));
     const history = await readHistory(database);
     await database.query('delete from history');
+    violations.push(...findLost(this.ids, history).map((id) => `${id} is lost`));
     return { violations: [...violations, ...findViolations([this.ids], history)], history };
   }
 
@@ -82,7 +95,7 @@ class Run {
         this.offset += 1;
       }
     };
-    if (await replica.connections.run(receiveSome, this.lifetime(0.15))) faults.interruptedReplicas += 1;
+    if (await replica.connections.run(receiveSome, this.lifetime())) faults.interruptedReplicas += 1;
     this.offset = Math.max(0, this.offset - lostAcknowledgements);
   }
 
@@ -91,20 +104,20 @@ class Run {
     const { broken, faults } = this.world;
     const action = ACTIONS[this.random.between(0, ACTIONS.length - 1)];
     const task = async (): Promise<unknown> => {
-      if (action === 'erase') return erase(this.aggregateId);
+      if (action === 'erase') return erase(this.aggregateId).catch(ignoreDeadlock);
       if (action === 'discard' || action === 'release') return parked[action]({});
       if (action === 'fix') for (const { messageId } of await parked.list()) broken.delete(messageId);
       return parked.redrive();
     };
-    const isInterrupted = await connections.run(task, this.lifetime(0.3));
+    const isInterrupted = await connections.run(task, this.lifetime());
     if (isInterrupted) faults.interruptedOperators += 1;
     // An erasure does not see a follower that is being parked.
     return isInterrupted || action === 'erase';
   }
 
   /** The number of statements after which a process dies. */
-  private lifetime(mortality: number): number {
-    return this.random.chance(mortality) ? this.random.between(1, 20) : Number.POSITIVE_INFINITY;
+  private lifetime(): number {
+    return this.random.chance(0.3) ? this.random.between(1, 20) : Number.POSITIVE_INFINITY;
   }
 
   /** The first message of the aggregate, if it was never tried. Only an interrupted operator may leave one. */
