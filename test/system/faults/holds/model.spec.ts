@@ -111,8 +111,7 @@ class Run {
     };
     const isInterrupted = await connections.run(task, this.lifetime());
     if (isInterrupted) faults.interruptedOperators += 1;
-    // An erasure does not see a follower that is being parked.
-    return isInterrupted || action === 'erase';
+    return isInterrupted;
   }
 
   /** The number of statements after which a process dies. */
