@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { createPool } from '../../../support/database.js';
-import { createDatabaseWithHistory } from './history.js';
+import { createDatabaseWithHistory, readHistory } from './history.js';
 import { startModelProcess } from './model-process.js';
 
 /** A consumer whose event `a:1` is parked. */
@@ -31,4 +31,15 @@ it('an erasure leaves no follower behind that was being parked when it began', a
   await pool.query('select pg_advisory_unlock(1)');
   await Promise.all([following, erasing]);
   expect((await parked.list()).map(({ messageId }) => messageId)).toEqual([]);
+});
+
+it('a released message stays parked if its broker delivers it again after later events', async () => {
+  const { database, broken, receive, parked } = await startWithHolder();
+  await receive('a:2');
+  await parked.release({});
+  broken.clear();
+  expect(await receive('a:1', true)).toBe(true);
+  const applied = (await readHistory(database)).filter(({ change }) => change === 'applied');
+  expect(applied.map(({ eventId }) => eventId)).toEqual(['a:2']);
+  expect(await parked.list()).toMatchObject([{ messageId: 'a:1' }]);
 });
