@@ -176,6 +176,24 @@ describe.skipIf(redis.mayLack)('the followers of a parked message', () => {
     expect(await effects()).toEqual([]);
   });
 
+  it('stay untried if the database fails before their handler runs', async () => {
+    const { parked, effects, database } = await held();
+    await database.query(`create function fail() returns trigger language plpgsql as $$ begin raise disk_full; end $$;
+      create trigger fail before insert on processed_events for each row execute function fail()`);
+    expect([await parked.discard({}), await parked.discard({})]).toEqual([1, 0]);
+    await database.query('drop trigger fail on processed_events');
+    await parked.redrive();
+    expect(await effects()).toEqual([2, 3]);
+  });
+
+  it('do not run when one behind them is discarded', async () => {
+    const { parked, effects, database } = await held();
+    await database.query("delete from processed_events_failed where hold = 'holds'");
+    const [last] = await parked.list({ heldBy: (await parked.list())[0]?.id });
+    expect(await parked.discard({ ids: [String(last?.id)] })).toBe(1);
+    expect(await effects()).toEqual([]);
+  });
+
   it('stop at a shutdown, which waits for the one that is running', async () => {
     const [running, finish] = [gate(), gate()];
     const work = () => {
@@ -253,6 +271,29 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ', () => {
     expect(calls.map(({ data, context }) => [data, context.getMessage().properties.correlationId])).toEqual([
       [{ cents: 2n }, 'c2'],
     ]);
+  });
+
+  it('a redrive does not see what the failed attempt has changed in an instance of the deserializer', async () => {
+    class Price {
+      cents = 5000;
+    }
+    const seen: number[] = [];
+    @Controller()
+    class Accounts {
+      @Inbox('accounts')
+      @on('order.placed')
+      async apply(@Payload() price: Price) {
+        price.cents /= 100;
+        if (seen.push(price.cents) === 1) throw new NonRetryableError('no address');
+      }
+    }
+    const queue = await openRabbitmq();
+    const deserialize = () => ({ pattern: 'order.placed', data: new Price() });
+    const consumer = await startConsumer(queue.consumer({ deserializer: { deserialize } }), [Accounts]);
+    await send(queue, 1);
+    await untilBacklog(consumer, { parked: 1 });
+    await consumer.parked.redrive();
+    expect(seen).toEqual([50, 50]);
   });
 
   it("an oversized message in Nest's format holds its aggregate", async () => {

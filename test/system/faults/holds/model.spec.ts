@@ -33,11 +33,6 @@ interface World {
   readonly faults: { redeliveries: number; interruptedReplicas: number; interruptedOperators: number };
 }
 
-/** An erasure can deadlock with the parking of a redelivered follower. It is then rolled back, and has changed nothing. */
-function ignoreDeadlock(error: unknown): void {
-  if (Object(error).code !== '40P01') throw error;
-}
-
 /** The events of one aggregate. In each turn some arrive, while up to two operators act. */
 class Run {
   private readonly random: SeededRandom;
@@ -104,7 +99,7 @@ class Run {
     const { broken, faults } = this.world;
     const action = ACTIONS[this.random.between(0, ACTIONS.length - 1)];
     const task = async (): Promise<unknown> => {
-      if (action === 'erase') return erase(this.aggregateId).catch(ignoreDeadlock);
+      if (action === 'erase') return erase(this.aggregateId);
       if (action === 'discard' || action === 'release') return parked[action]({});
       if (action === 'fix') for (const { messageId } of await parked.list()) broken.delete(messageId);
       return parked.redrive();

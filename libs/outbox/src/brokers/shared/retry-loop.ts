@@ -1,10 +1,10 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
-import { HeldEventError } from '../../core/event/out-of-order.js';
-import { type ApplyEvent, applyInTransaction, applyUnlessHeld } from '../../core/inbox/apply-event.js';
+import { type ApplyEvent, applyWith, type OrderChecks } from '../../core/inbox/apply-event.js';
 import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
+import { orderedDigestOf } from '../../core/inbox/hold-rules.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { orderedAggregateOf } from '../../core/inbox/stale-events.js';
@@ -26,7 +26,7 @@ import {
   trySettle,
 } from './broker-message.js';
 import { copyInput } from './copy-input.js';
-import type { Arrival } from './parking/arrival.js';
+import { type Arrival, snapshotOf } from './parking/arrival.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
 import { PoisonMessageDetector } from './poison-message-detector.js';
 
@@ -70,8 +70,8 @@ export class RetryLoop implements Sender {
   private othersRequest: { readonly kind: SettlementRequest; readonly delayMs: number | undefined } | undefined;
   /** The handlers that a guard or interceptor has kept this round from. That is a failure, so the message must not merely wait. */
   private stopped: readonly GuardedHandler[] = [];
-  /** What the handlers get as `@Payload()`. */
-  private data: unknown;
+  /** What the handlers get as `@Payload()`, before any of them has run. */
+  private snapshot: Buffer | undefined;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
@@ -88,8 +88,10 @@ export class RetryLoop implements Sender {
   ) {
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalsWith(broker.revoked ?? broker.closing);
-    this.attempts = new AttemptWatch(this.inbox, broker, (handler, ...rest) =>
-      (this.stopped.includes(handler) ? applyInTransaction : applyUnlessHeld)(handler, ...rest),
+    this.attempts = new AttemptWatch(
+      this.inbox,
+      broker,
+      applyWith((handler, event) => this.orderChecks(handler, event)),
     );
     this.others = new AttemptWatch(this.inbox, broker);
     this.apply = this.attempts.apply;
@@ -114,9 +116,10 @@ export class RetryLoop implements Sender {
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       broker.reserve?.(this.reservation);
-      this.data = this.refusal ? data : this.arrive(data);
+      const exactData = this.refusal ? data : this.arrive(data);
+      this.snapshot = snapshotOf(exactData);
       while (decision === 'wait' && (await this.waitForRound())) {
-        const input = broker.canWait ? copyInput(this.data) : this.data;
+        const input = broker.canWait ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
         broker.setWaiting?.(decision !== 'accept');
@@ -194,11 +197,18 @@ export class RetryLoop implements Sender {
     return failures.decide(failure, broker.raw(), false, arrival).catch(() => undefined);
   }
 
-  private arrivalOf({ error, event }: HandlerFailure): Arrival | undefined {
+  private arrivalOf({ event }: HandlerFailure): Arrival | undefined {
     if (event === undefined || this.refusal) return undefined;
     const withGlobals = this.messages.some((message) => message.hasMetGlobalEnhancers);
-    const isUnchanged = this.broker.canWait || error instanceof HeldEventError;
-    return { withGlobals, extras: this.broker.extras?.(), ...(isUnchanged && { data: this.data }) };
+    return { withGlobals, data: this.snapshot, extras: this.broker.extras?.() };
+  }
+
+  private orderChecks(handler: GuardedHandler, event: ReceivedEvent): OrderChecks {
+    const heldAggregate = this.stopped.includes(handler) ? undefined : orderedDigestOf(handler, event);
+    if (heldAggregate === undefined || !this.broker.mayHaveRunBefore) return { heldAggregate };
+    const { failures } = brokerServicesOf(handler.inbox);
+    const key = { consumer: handler.consumer, messageId: event.id };
+    return { heldAggregate, admit: (manager) => failures.requireUnparked(manager, key, this.broker.raw()) };
   }
 
   private get retries(): readonly Retry[] {

@@ -13,7 +13,6 @@ import { trackInstance } from '../event/values-to-mask.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
-import { orderedDigestOf } from './hold-rules.js';
 import type { InboxMessage, InboxResult } from './inbox-message.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
@@ -36,17 +35,11 @@ export type ApplyEvent = (
 /** The default: the record and the handler's writes commit together. */
 export const applyInTransaction: ApplyEvent = applyWith(() => undefined);
 
-/** For a broker's event. @throws HeldEventError for a new event whose aggregate is held by a parked message. */
-export const applyUnlessHeld: ApplyEvent = applyWith((handler, event) => ({
-  heldAggregate: orderedDigestOf(handler, event),
-}));
+export type OrderChecks = Pick<InboxMessage, 'heldAggregate' | 'admit'>;
 
 /** `applyInTransaction` with a check of the event's order. */
 export function applyWith(
-  checksOf: (
-    handler: GuardedHandler,
-    event: ReceivedEvent,
-  ) => Pick<InboxMessage, 'heldAggregate' | 'admit'> | undefined,
+  checksOf: (handler: GuardedHandler, event: ReceivedEvent) => OrderChecks | undefined,
 ): ApplyEvent {
   return (handler, event, call, signal) => {
     const { inbox, consumer, keepResult, onStale } = handler;

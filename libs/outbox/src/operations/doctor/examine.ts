@@ -47,7 +47,7 @@ const inboxSchemaCheck: Check = {
 export function checkSchemaVersion(
   component: SchemaComponent,
   { version, compatibleFrom }: SchemaVersion,
-  flags = '',
+  flags = component.name === 'inbox' ? '--inbox' : '',
 ): CheckResult {
   const known = latestVersion(component);
   const have = `the ${component.name} tables in schema ${component.schema} have version ${version}`;

@@ -54,7 +54,9 @@ export class MessageErasure {
     // Erase the stored results first. That takes longest, and the next statements find any message parked meanwhile.
     const records = await query(queries.eraseResultsSql, digest);
     const failing = await query(queries.eraseFailuresSql, digest);
-    const parked = await query(queries.eraseParkedSql, digest);
+    // A statement misses a follower that it has had to wait for.
+    let parked = 0;
+    for (let count = -1; count !== 0; parked += count) count = (await query(queries.eraseParkedSql, digest)).length;
 
     const ids = new Set([...failing, ...records].map((row) => row.message_id ?? row.event_id));
     for (const entry of await query(queries.listMessageOperationsSql)) {
@@ -62,7 +64,7 @@ export class MessageErasure {
       if (messageIds.some((id) => ids.has(id))) await query(queries.eraseOperationSql, entry.id);
     }
 
-    const erased = { parked: parked.length, results, unattributed };
+    const erased = { parked, results, unattributed };
     const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
     await query(queries.recordInboxErasureSql, ...entry, erased.parked + erased.results);
     return erased;

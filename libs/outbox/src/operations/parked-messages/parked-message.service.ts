@@ -16,6 +16,7 @@ import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { readUncommitted } from '../../core/inbox/routes/uncommitted-event.js';
 import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { peekMessage } from '../../formats/read-message.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
@@ -134,7 +135,12 @@ export class ParkedMessageService {
   ): Promise<{ readonly count: number } & Pick<RedriveResult, 'failed' | 'followers'>> {
     const messages = await this.keys(checkFilter(action, filter, PARKED_FILTER, { mayBeEmpty: true }), action);
     const { count, lines } = await unblockParked(this.store, this.audit, { ...change, action, messages }, this.warn);
-    return { count, ...(await this.runFollowers(lines)) };
+    // The change has committed, so the caller must not see it fail. Health reports what is still held.
+    const outcome = await this.runFollowers(lines).catch((error: unknown) => {
+      this.warn(logLine('could not run the waiting messages, redrive them', { error: describeError(error) }));
+      return { failed: [] };
+    });
+    return { count, ...outcome };
   }
 
   /** @internal Continues the lines that a discard or a release has unblocked. */

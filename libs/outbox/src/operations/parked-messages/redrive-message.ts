@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { AttemptWatch } from '../../brokers/shared/attempt-watch.js';
 import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
-import { copyInput } from '../../brokers/shared/copy-input.js';
+import { restore } from '../../brokers/shared/parking/arrival.js';
 import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
 import type { HoldStore, RedrivenMessage } from '../../brokers/shared/parking/hold-store.js';
 import type { ParkedMessage } from '../../brokers/shared/parking/parked-rows.js';
@@ -33,7 +33,7 @@ export interface RedriveServices {
 
 /**
  * - `done`: processed, a duplicate, or of a type that its consumer ignores.
- * - `failed`: parked again with the new reason.
+ * - `failed`: it stays parked.
  * - `left out`: not run because of its order, and unchanged.
  * - `gone`: someone has removed it meanwhile.
  */
@@ -74,15 +74,19 @@ export async function redriveMessage(
   for (const candidate of candidates) {
     const { shutdown, failures } = brokerServicesOf(candidate.handler.inbox);
     let { message, failure } = await tryOnce(parked, candidate, services, allowOutOfOrder);
-    for (let tries = 1; failure !== undefined && tries < MAX_TRIES && !shutdown.signal.aborted; tries += 1) {
+    for (let tries = 1; failure !== undefined && tries < MAX_TRIES; tries += 1) {
       const delayMs = retryDelayMs(failure, parked, tries);
       if (delayMs === undefined) break;
       await waitFor(delayMs, shutdown.signal);
+      if (shutdown.signal.aborted) break;
       ({ message, failure } = await tryOnce(parked, candidate, services, allowOutOfOrder));
     }
     if (failure?.error instanceof GoneError) return 'gone';
     if (failure?.error instanceof HeldEventError) return leaveOut(parked, failure.error);
-    if (failure !== undefined) await failures.parkAgain(failure, parked);
+    // A follower stays untried if it is not at fault, so that only its id can discard it.
+    const isExcused =
+      shutdown.signal.aborted || (failure?.error instanceof InboxUnavailableError && !failure.isFromHandler);
+    if (failure !== undefined && !(parked.isUntried && isExcused)) await failures.parkAgain(failure, parked);
     if (message.event !== undefined) return message.outcome === undefined ? 'failed' : 'done';
     isIgnoredByAll &&= message.outcome === 'ignored';
   }
@@ -125,7 +129,7 @@ async function tryOnce(
       return undefined;
     },
   });
-  const data = arrival && 'data' in arrival ? copyInput(arrival.data) : payloadOf(parked);
+  const data = arrival?.data ? restore(arrival.data) : payloadOf(parked);
   const context = contextOf(parked, () => attempts.reject([handler]), arrival?.extras);
   try {
     const receiver = await receiverOf(handlers, method, { pattern: parked.eventType, data, context });

@@ -15,7 +15,7 @@ import {
 export interface RedriveResult {
   /** Selected messages that were processed or were duplicates. They are no longer parked. */
   readonly processed: readonly string[];
-  /** Messages that stay parked: those that failed, with the new reason, and those in `leftOut`. It can include a follower. */
+  /** Messages that stay parked: those that failed, those that a shutdown has kept from running, and those in `leftOut`. It can include a follower. */
   readonly failed: readonly string[];
   /**
    * Messages that did not run, because an earlier one holds their aggregate, or because later events may have passed them.
@@ -57,10 +57,15 @@ export class RedriveRun {
     for (const id of this.pending) {
       if (this.isStopping) break;
       const message = await this.services.holds.read(id);
-      if (message === undefined) continue;
+      if (message === undefined) {
+        this.pending.delete(id);
+        continue;
+      }
       const outcome = await this.run(message);
-      if (message.line !== undefined && outcome !== 'left out') await this.continueLine(message.line);
+      if (message.line !== undefined && outcome !== 'left out' && !message.isBehind)
+        await this.continueLine(message.line);
     }
+    if (this.isStopping) for (const id of this.pending) this.failed.push(id);
     return this.processed.length;
   }
 

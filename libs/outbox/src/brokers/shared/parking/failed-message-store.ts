@@ -90,7 +90,7 @@ export class FailedMessageStore {
     return Number(rows[0]?.age_ms);
   }
 
-  /** Returns the number of failures. Unlike the other methods, it uses the handler's connection. */
+  /** Returns the number of failures. Uses the handler's connection. */
   async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
     const rows: SqlRow[] = await manager.query(
       ...this.dialect.bind(queries.readFailureCountSql(this.names), [consumer, messageId]),
@@ -132,6 +132,13 @@ export class FailedMessageStore {
     // The row of an earlier failure has an id that could put the message ahead of the holder.
     await this.forget(row);
     return 'again';
+  }
+
+  /** Whether this very message is parked. Uses the handler's connection. */
+  async isParked(manager: EntityManager, { consumer, messageId }: FailedMessageKey, body: Buffer): Promise<boolean> {
+    const values = [consumer, messageId, this.dialect.bindBytes(body)];
+    const [own]: SqlRow[] = await manager.query(...this.dialect.bind(compareParkedSql(this.names), values));
+    return Boolean(own?.is_same);
   }
 
   async unpark({ consumer, messageId }: FailedMessageKey): Promise<void> {

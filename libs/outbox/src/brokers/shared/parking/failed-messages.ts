@@ -28,7 +28,7 @@ import { AcknowledgedMessages } from './acknowledged-messages.js';
 import type { Arrival } from './arrival.js';
 import type { FailedMessageStore } from './failed-message-store.js';
 import type { HoldWatch } from './hold-watch.js';
-import type { MessageFailure, ParkedMessage } from './parked-rows.js';
+import type { FailedMessageKey, MessageFailure, ParkedMessage } from './parked-rows.js';
 
 interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
@@ -40,7 +40,7 @@ interface RedeliveryLimits {
 }
 
 const FOLLOWER_TEXT =
-  'This message has not been tried, because an earlier one of its aggregate was parked when it arrived.';
+  'This message has not been tried, because an earlier one of its aggregate was parked when it arrived. If none is left, redrive it.';
 
 /**
  * Decides whether a broker message that failed is retried or parked with its reason. It is never dropped. A message that can
@@ -129,6 +129,11 @@ export class FailedMessages {
     const message = { ...uncommitted, contentType: 'application/json', headers: {} };
     const row = toRow(failure, message);
     this.acknowledged.keep(row, () => this.park(row, message, failure.error), failure.handler.inbox);
+  }
+
+  /** @throws HeldEventError if the message is parked already. It may have been released since, and passed. */
+  async requireUnparked(manager: EntityManager, key: FailedMessageKey, { body }: RawMessage): Promise<void> {
+    if (await this.store.isParked(manager, key, body)) throw new HeldEventError();
   }
 
   async attemptNumber(manager: EntityManager, consumer: string, messageId: string): Promise<number> {

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { Dialect } from '../../../core/database/dialect.js';
 import type { SqlClient, SqlRow } from '../../../core/database/sql.js';
 import type { InboxNames } from '../../../core/database/table-names.js';
-import { decodeArrival } from './arrival.js';
+import { type Arrival, restore } from './arrival.js';
 import * as queries from './holds.sql.js';
 import {
   type MessageFailure,
@@ -37,7 +37,7 @@ export interface Holder extends ParkedKey {
 /** The outcome of a discard or a release. */
 export interface Unblocked {
   readonly count: number;
-  /** The lines that have lost a message. */
+  /** The lines that have lost their first message. */
   readonly lines: readonly Line[];
 }
 
@@ -91,12 +91,12 @@ export class HoldStore {
   }
 
   async discard(ids: readonly string[]): Promise<Unblocked> {
-    return toUnblocked(await this.query(queries.discardParkedSql, this.dialect.bindIds(ids)));
+    return this.toUnblocked(await this.query(queries.discardParkedSql, this.dialect.bindIds(ids)));
   }
 
   /** Lets later events pass these messages. It ignores one that holds nothing, and one that only waits behind another. */
   async release(ids: readonly string[]): Promise<Unblocked> {
-    return toUnblocked(await this.query(queries.releaseParkedSql, this.dialect.bindIds(ids)));
+    return this.toUnblocked(await this.query(queries.releaseParkedSql, this.dialect.bindIds(ids)));
   }
 
   async countUntried({ consumer, digest }: Line): Promise<number> {
@@ -122,6 +122,19 @@ export class HoldStore {
     return { holders, total: Number(rows[0]?.total ?? 0) };
   }
 
+  private async toUnblocked(rows: readonly SqlRow[]): Promise<Unblocked> {
+    const firstRemoved = new Map<string, SqlRow>();
+    for (const row of rows.toSorted((one, other) => Number(other.id) - Number(one.id))) {
+      if (row.aggregate_digest !== null) firstRemoved.set(`${row.aggregate_digest}${row.consumer_name}`, row);
+    }
+    const lines: Line[] = [];
+    for (const row of [...firstRemoved.values()].reverse()) {
+      const earlier = await this.query(queries.findEarlierSql, row.consumer_name, row.aggregate_digest, row.id);
+      if (earlier.length === 0) lines.push(lineOf(row));
+    }
+    return { count: rows.length, lines };
+  }
+
   private async query(statement: Statement, ...values: unknown[]): Promise<readonly SqlRow[]> {
     return (await this.client.query(...this.dialect.bind(statement(this.names, this.dialect), values))).rows;
   }
@@ -137,11 +150,6 @@ function toRedrivenMessage(row: SqlRow): RedrivenMessage {
     line: row.hold === null ? undefined : lineOf(row),
     isBehind: Boolean(row.is_behind),
     isUntried: row.hold === 'waits',
-    arrival: row.arrival === null ? undefined : decodeArrival(row.arrival as Uint8Array),
+    arrival: row.arrival === null ? undefined : restore<Arrival>(row.arrival as Uint8Array),
   };
-}
-
-function toUnblocked(rows: readonly SqlRow[]): Unblocked {
-  const lines = rows.filter((row) => row.aggregate_digest !== null).map(lineOf);
-  return { count: rows.length, lines: [...new Map(lines.map((line) => [line.digest + line.consumer, line])).values()] };
 }

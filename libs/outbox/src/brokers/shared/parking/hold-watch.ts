@@ -67,5 +67,5 @@ export class HoldWatch {
 }
 
 function describeHolder({ consumer, id, messageId, followers }: Holder): string {
-  return `parked message ${id} (event ${messageId}) blocks its aggregate at consumer "${consumer}", with ${followers} waiting. Fix the cause and redrive it`;
+  return `parked message ${id} (event ${messageId}) blocks its aggregate at consumer "${consumer}", with ${followers} waiting. Redrive it, after fixing any error that it shows`;
 }

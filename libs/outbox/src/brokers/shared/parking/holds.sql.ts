@@ -36,13 +36,14 @@ export function followersOf({ failed }: InboxNames): string {
 
 /**
  * Parks a message at the end of its line. $1 to $10 as in `parkMessageSql`. No row if the line has
- * ended, or the message id has a row.
+ * ended, or the message id has a row. That is tested first, because waiting for the row under the lock could deadlock with a delete.
  */
 export function parkBehindSql(names: InboxNames, on: Dialect = POSTGRES): string {
   return `insert into ${names.failed}
   (consumer_name, message_id, event_type, last_error, aggregate_digest, source, content_type, headers, body, arrival, hold, attempts, parked_at)
 select $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, $7::text, $8::jsonb, $9::bytea, $10::bytea, 'waits', 0, ${on.now}
-from (${lastHeld(names, '$1::text', '$5::text', on)} ${on.lock('key share')}) tail where true
+from (${lastHeld(names, '$1::text', '$5::text', on)} ${on.lock('key share')}) tail
+where not exists (select 1 from ${names.failed} where consumer_name = $1::text and message_id = $2::text)
 on conflict (consumer_name, message_id) do nothing returning id`;
 }
 
@@ -90,7 +91,7 @@ export function removeRedrivenSql({ failed }: InboxNames): string {
 export function discardParkedSql({ failed }: InboxNames, on: Dialect = POSTGRES): string {
   return `delete from ${failed} where id in (
   select id from ${failed} where ${on.among('id', '$1')} and parked_at is not null order by id ${on.lock('update')}
-) returning consumer_name, case when hold is not null then aggregate_digest end as aggregate_digest`;
+) returning id, consumer_name, case when hold is not null then aggregate_digest end as aggregate_digest`;
 }
 
 /** Locks those of the parked messages $1 that hold their aggregate, and takes them out of their lines. One row for each. */
@@ -98,7 +99,12 @@ export function releaseParkedSql(names: InboxNames, on: Dialect = POSTGRES): str
   return `update ${names.failed} set hold = null where id in (
   select id from ${names.failed} f where ${on.among('id', '$1')} and hold is not null
     and (hold = 'holds' or not ${isBehind(names, on)}) order by id ${on.lock('update')}
-) returning consumer_name, aggregate_digest`;
+) returning id, consumer_name, aggregate_digest`;
+}
+
+/** A row if the line of consumer $1 and digest $2 has a message before the id $3. Locks nothing. */
+export function findEarlierSql(names: InboxNames, on: Dialect = POSTGRES): string {
+  return `select 1 from (select cast($1 as text) as consumer_name, cast($3 as bigint) as id) f where ${isBehind(names, on, '$2::text')}`;
 }
 
 /** The number of untried messages in the line of consumer $1 and digest $2. Locks nothing. */
