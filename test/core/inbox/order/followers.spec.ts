@@ -181,6 +181,7 @@ describe.skipIf(redis.mayLack)('the followers of a parked message', () => {
     await database.query(`create function fail() returns trigger language plpgsql as $$ begin raise disk_full; end $$;
       create trigger fail before insert on processed_events for each row execute function fail()`);
     expect([await parked.discard({}), await parked.discard({})]).toEqual([1, 0]);
+    expect((await parked.redrive()).failed).toHaveLength(1);
     await database.query('drop trigger fail on processed_events');
     await parked.redrive();
     expect(await effects()).toEqual([2, 3]);

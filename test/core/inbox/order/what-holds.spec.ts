@@ -192,7 +192,7 @@ describe.skipIf(redis.mayLack)('an event that arrives for a held aggregate', () 
 describe.skipIf(rabbitmq.mayLack)('a message that cannot be read holds the aggregate in its headers', () => {
   it.each([
     ['invalid', '{"step":', []],
-    ['oversized', JSON.stringify({ step: 3, text: 'x'.repeat(3000) }), [3]],
+    ['oversized', JSON.stringify({ step: 3, lines: Array(400_000).fill({}) }), [3]],
   ])('if it is %s', async (_, body, redriven) => {
     const [queue, { Accounts, state }] = [await openRabbitmq(), accounts()];
     await publish(queue, stepEvent(2));

@@ -135,10 +135,12 @@ export class ParkedMessageService {
   ): Promise<{ readonly count: number } & Pick<RedriveResult, 'failed' | 'followers'>> {
     const messages = await this.keys(checkFilter(action, filter, PARKED_FILTER, { mayBeEmpty: true }), action);
     const { count, lines } = await unblockParked(this.store, this.audit, { ...change, action, messages }, this.warn);
-    // The change has committed, so the caller must not see it fail. Health reports what is still held.
-    const outcome = await this.runFollowers(lines).catch((error: unknown) => {
+    // The change has committed, so the caller must not see it fail because its followers could not run.
+    const outcome = await this.runFollowers(lines).catch(async (error: unknown) => {
       this.warn(logLine('could not run the waiting messages, redrive them', { error: describeError(error) }));
-      return { failed: [] };
+      let waiting = 0;
+      for (const line of lines) waiting += await this.store.holds.countUntried(line);
+      return { failed: [], followers: { processed: 0, waiting } };
     });
     return { count, ...outcome };
   }

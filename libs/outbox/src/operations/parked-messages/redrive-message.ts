@@ -10,7 +10,7 @@ import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { allowedOutOfOrder, HeldEventError, STALE_STEP } from '../../core/event/out-of-order.js';
 import { type ApplyEvent, applyWith } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
-import { concernsEveryEvent, type HandlerFailure } from '../../core/inbox/failure.js';
+import { concernsEveryEvent, type HandlerFailure, InboxOutageError } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { orderedDigestOf } from '../../core/inbox/hold-rules.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
@@ -84,8 +84,7 @@ export async function redriveMessage(
     if (failure?.error instanceof GoneError) return 'gone';
     if (failure?.error instanceof HeldEventError) return leaveOut(parked, failure.error);
     // A follower stays untried if it is not at fault, so that only its id can discard it.
-    const isExcused =
-      shutdown.signal.aborted || (failure?.error instanceof InboxUnavailableError && !failure.isFromHandler);
+    const isExcused = shutdown.signal.aborted || failure?.error instanceof InboxOutageError;
     if (failure !== undefined && !(parked.isUntried && isExcused)) await failures.parkAgain(failure, parked);
     if (message.event !== undefined) return message.outcome === undefined ? 'failed' : 'done';
     isIgnoredByAll &&= message.outcome === 'ignored';

@@ -63,7 +63,7 @@ export class RedriveRun {
       }
       const outcome = await this.run(message);
       if (message.line !== undefined && outcome !== 'left out' && !message.isBehind)
-        await this.continueLine(message.line);
+        await this.continueLine(message.line, message);
     }
     if (this.isStopping) for (const id of this.pending) this.failed.push(id);
     return this.processed.length;
@@ -89,15 +89,16 @@ export class RedriveRun {
     return this.services.handlers.inbox.shutdown.signal.aborted;
   }
 
-  /** Runs the messages at the front of a line, up to one that has failed and is not selected. */
-  private async continueLine(line: Line): Promise<void> {
+  /** Runs the messages at the front of a line, up to one that has failed and is not selected, or that stays there after its turn. */
+  private async continueLine(line: Line, justRun?: RedrivenMessage): Promise<void> {
     const { holds } = this.services;
+    let last = justRun;
     let next = await holds.next(line);
     while (next && (next.isUntried || this.pending.has(next.id)) && !this.isStopping) {
-      const message: RedrivenMessage = next;
-      await this.run(message).catch((error: unknown) => this.stopWithoutHandler(error));
-      next = await holds.next(line, message.id);
-      if (next?.messageId === message.messageId) break;
+      if (next.messageId === last?.messageId) break;
+      last = next;
+      await this.run(last).catch((error: unknown) => this.stopWithoutHandler(error));
+      next = await holds.next(line, last.id);
     }
     const key = line.digest + line.consumer;
     if (next === undefined) this.unfinished.delete(key);
