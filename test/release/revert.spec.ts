@@ -72,7 +72,7 @@ it.each(DATABASES.filter(({ release }) => release === BEFORE_NEWEST_OF_INBOX))(
     await expect(refused).rejects.toThrow(SchemaVersionError);
     await expect(refused).rejects.toThrow('parked messages');
     expect(await database.query(CATALOG)).toEqual(migrated);
-    expect(await readFailures()).toEqual(failures.map((row) => ({ ...row, hold: null, with_globals: null })));
+    expect(await readFailures()).toEqual(failures.map((row) => ({ ...row, hold: null, arrival: null })));
 
     await database.query('delete from processed_events_failed where parked_at is not null');
     await migrate('down');

@@ -28,7 +28,7 @@ function adviseOnHolder({ id, followers }: ListedMessage, connection: Connection
   return [
     'Later events wait behind a message that blocks its aggregate. Fix the cause and redrive it, and they follow in order:',
     `  ${commandLine(['inbox', 'redrive', id], { reason: 'fixed' }, connection)}`,
-    'To continue without it, release or discard it.',
+    'To continue without it, release or discard it. The later events then run without its effect.',
     ...(followers
       ? [`To list what waits:\n  ${commandLine(['inbox', 'parked'], { 'blocked-by': id }, connection)}`]
       : []),
