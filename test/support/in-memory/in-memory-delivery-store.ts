@@ -217,6 +217,5 @@ function asClaimed({ envelope, orderingKey }: InMemoryDelivery): EventEnvelope {
 
 function toReaped(delivery: InMemoryDelivery): ReapedDelivery {
   const { id, attempts, orderingKey, envelope } = delivery;
-  const { type, sequence } = envelope;
-  return { id, eventId: envelope.id, attempts, orderingKey, type, ...(sequence !== undefined && { sequence }) };
+  return { id, eventId: envelope.id, attempts, orderingKey, type: envelope.type };
 }
