@@ -12,7 +12,7 @@ import {
   TransactionNotCommittedError,
 } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
-import { isTestTransaction, rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
+import { commitCheckOf, isTestTransaction, rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
 import {
   type ApplyEvent,
   applyInTransaction,
@@ -119,7 +119,7 @@ export class InboundMessage {
   private methodCalls: MethodCalls | undefined;
   private rollback: ReturnType<typeof rollbackOf> | undefined;
   private checkRollback: ReturnType<typeof rollbackCheckOf> | undefined;
-  private isInTest = false;
+  private isSettledForRedrive: (() => boolean) | undefined;
   private verification: Promise<void> | undefined;
   private isVerified = false;
   private processing: Promise<unknown> | undefined;
@@ -186,11 +186,12 @@ export class InboundMessage {
   /**
    * Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all.
    *
-   * @param options.waitsForTest whether to wait even for a transaction that a test has wrapped around the handler.
+   * @param options.isRedrive a test may have called it, with fake timers or inside its own transaction. Only another open one is then waited for.
    */
-  async confirmCommit({ waitsForTest = true } = {}): Promise<void> {
+  async confirmCommit({ isRedrive = false } = {}): Promise<void> {
     if (this.outcome !== 'processed') return;
-    const rollback = waitsForTest || !this.isInTest ? await this.rollback : this.checkRollback?.();
+    const undone = isRedrive ? this.checkRollback?.() : undefined;
+    const rollback = undone ?? (isRedrive && this.isSettledForRedrive?.() ? undefined : await this.rollback);
     if (rollback === undefined) return;
     const { handler, event } = this;
     const error = new TransactionNotCommittedError(
@@ -297,7 +298,7 @@ export class InboundMessage {
         const joined = this.isJoined ? input.manager : undefined;
         this.rollback = joined && rollbackOf(joined);
         this.checkRollback = joined && rollbackCheckOf(joined);
-        this.isInTest = joined !== undefined && isTestTransaction(joined);
+        this.isSettledForRedrive = joined && (isTestTransaction(joined) ? () => true : commitCheckOf(joined));
         events = [input.envelope].flat();
         if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {

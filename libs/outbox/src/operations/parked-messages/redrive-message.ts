@@ -86,6 +86,8 @@ export async function redriveMessage(
     // A follower stays untried if it is not at fault, so that only its id can discard it.
     const isExcused = shutdown.signal.aborted || failure?.error instanceof InboxOutageError;
     if (failure !== undefined && !(parked.isUntried && isExcused)) await failures.parkAgain(failure, parked);
+    if (!parked.isUntried && message.stoppedBy !== undefined)
+      throw services.caller.watch.explain(message.stoppedBy, candidate.handler.where) ?? message.stoppedBy;
     if (message.event !== undefined) return message.outcome === undefined ? 'failed' : 'done';
     isIgnoredByAll &&= message.outcome === 'ignored';
   }
@@ -138,7 +140,6 @@ async function tryOnce(
     await caller.prepare(receiver.instance, method, options)(message, data, context);
   } catch (error) {
     if (error instanceof NoHandlerError) throw error;
-    if (!isUntried && !message.hasReachedInbox) throw caller.watch.explain(error, handler.where) ?? error;
     message.stoppedBy = error;
   } finally {
     attempts.end();
@@ -146,8 +147,7 @@ async function tryOnce(
   // As on arrival, this waits for a handler that an interceptor has left running, and fails a follower that has not reached it.
   if (isUntried || message.hasReachedInbox)
     await message.process(() => throwStopped(message, 'the handler was not called'));
-  // A test's transaction may end only after the redrive.
-  await message.confirmCommit({ waitsForTest: false });
+  await message.confirmCommit({ isRedrive: true });
   return { message, failure };
 }
 
