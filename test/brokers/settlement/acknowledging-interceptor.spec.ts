@@ -202,7 +202,8 @@ describe('a parked message is redriven through an interceptor', () => {
     await publish(queue, UNORDERED);
     await expect.poll(() => parked.list()).toHaveLength(1);
     shipping.work.mockReset();
-    await expect(parked.redrive()).rejects.toThrow(/interceptor/);
+    expect((await parked.redrive()).processed).toHaveLength(1);
+    expect(await parked.list()).toEqual([]);
     expect(shipping.work).toHaveBeenCalledOnce();
   });
 

@@ -139,7 +139,7 @@ export class ParkedMessageService {
     const outcome = await this.runFollowers(lines).catch(async (error: unknown) => {
       this.warn(logLine('could not run the waiting messages, redrive them', { error: describeError(error) }));
       let waiting = 0;
-      for (const line of lines) waiting += await this.store.holds.countUntried(line);
+      for (const line of lines) waiting += await this.store.holds.countUntried(line).catch(() => 0);
       return { failed: [], followers: { processed: 0, waiting } };
     });
     return { count, ...outcome };

@@ -16,6 +16,7 @@ import { orderedDigestOf } from '../../core/inbox/hold-rules.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
+import { noteOutsideError } from '../../core/inbox/nest/inbox.interceptor.js';
 import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/routes/uncommitted-event.js';
 import { ConfigurationError, InboxUnavailableError, RetryLaterError } from '../../core/support/errors.js';
 import { logLine } from '../../core/support/log-text.js';
@@ -86,8 +87,13 @@ export async function redriveMessage(
     // A follower stays untried if it is not at fault, so that only its id can discard it.
     const isExcused = shutdown.signal.aborted || failure?.error instanceof InboxOutageError;
     if (failure !== undefined && !(parked.isUntried && isExcused)) await failures.parkAgain(failure, parked);
-    if (!parked.isUntried && message.stoppedBy !== undefined)
-      throw services.caller.watch.explain(message.stoppedBy, candidate.handler.where) ?? message.stoppedBy;
+    if (message.stoppedBy !== undefined) {
+      const { where } = candidate.handler;
+      const error = services.caller.watch.explain(message.stoppedBy, where) ?? message.stoppedBy;
+      // As on arrival, an error after the commit does not keep the message, which would block its aggregate for good.
+      if (message.outcome !== undefined) noteOutsideError([], where, error);
+      else if (!parked.isUntried) throw error;
+    }
     if (message.event !== undefined) return message.outcome === undefined ? 'failed' : 'done';
     isIgnoredByAll &&= message.outcome === 'ignored';
   }
