@@ -77,9 +77,9 @@ const ascending = (steps: number[]) => steps.toSorted((one, other) => one - othe
 const allBut = (...steps: number[]) =>
   Array.from({ length: EVENTS }, (_, index) => index + 1).filter((step) => !steps.includes(step));
 
-async function expectOnlyTheCulpritIsParked(queue: Queue, isOrdered = false) {
-  const { applied, parked, deaths, log } = await consume(queue, { culprits: [2], isOrdered });
-  expect({ applied: isOrdered ? applied : ascending(applied), parked }).toEqual({ applied: allBut(2), parked: [2] });
+async function expectOnlyTheCulpritIsParked(queue: Queue) {
+  const { applied, parked, deaths, log } = await consume(queue, { culprits: [2] });
+  expect({ applied: ascending(applied), parked }).toEqual({ applied: allBut(2), parked: [2] });
   expect(deaths).toBe(3);
   expect(log).toMatch(/a process seems to have ended while it handled this message.*message="[\da-f-]{36}" times=2/);
 }
@@ -106,8 +106,9 @@ describe('a message that kills the process', { timeout: 180_000 }, () => {
       await expectOnlyTheCulpritIsParked(await openQueue(type));
     });
 
-    it('is parked, and the later events of its aggregate are applied', async () => {
-      await expectOnlyTheCulpritIsParked(await openQueue(), true);
+    it('is parked, and the later events of its aggregate wait behind it', async () => {
+      const { applied, parked, deaths } = await consume(await openQueue(), { culprits: [2], isOrdered: true });
+      expect({ applied, parked, deaths }).toEqual({ applied: [1], parked: allBut(1), deaths: 3 });
     });
 
     it.each([false, true])(
