@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EventLogService } from 'nestjs-transactional-outbox';
+import { EventLogService, inboxSchemaSql } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startHeldStock } from '../dashboard/held-stock.js';
 import { redis } from '../support/brokers.js';
@@ -127,6 +127,17 @@ describe.skipIf(redis.mayLack)('an aggregate that a parked message holds', () =>
       out: '2 parked messages discarded.\n',
     });
     expect(start).not.toHaveBeenCalled();
+  });
+
+  it("is not redriven in place of another schema's message that has the same id", async () => {
+    const { withApp, database, holder, broken, applied } = await startHeld();
+    await database.query(inboxSchemaSql({ schema: 'other' }));
+    await database.query(`insert into other.processed_events_failed (consumer_name, message_id, last_error, parked_at, source, headers, body)
+      values ('stock', 'another event', 'failed', now(), 'a queue', '{}', '')`);
+    broken.clear();
+    const { code, err } = await withApp(`inbox redrive ${holder} --schema other --yes`);
+    expect(applied).toEqual([]);
+    expect([code, err]).toEqual([2, expect.stringContaining('another inbox')]);
   });
 
   it('leaves out of a redrive what would break its order, with the reason and the step', async () => {

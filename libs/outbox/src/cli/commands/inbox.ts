@@ -77,9 +77,10 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
   const andThen = followers === 0 ? '' : `, and then ${pluralize(followers, 'waiting message')}`;
   const summary = `Process ${pluralize(messages.length, 'parked message')} now${andThen}. ${STARTS_APPLICATION}`;
   return runConfirmed({ summary, data: { selected: messages.length, followers } }, options, terminal, async () => {
-    const result = await inApplication(app, (service) =>
-      service.redrive(filter, changeOf(options), { allowOutOfOrder: options.allowOutOfOrder }),
-    );
+    const result = await inApplication(app, async (service) => {
+      requireSameMessages(messages, await service.keys(filter));
+      return service.redrive(filter, changeOf(options), { allowOutOfOrder: options.allowOutOfOrder });
+    });
     const counts = countOutcomes(result, filter.ids);
     const failedAgain = counts.failed === 0 ? '' : `, ${counts.failed} failed again. ${reasonsText(options)}`;
     const lines = [
@@ -93,6 +94,15 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
       hasProblem: result.failed.length > 0 || Boolean(result.followers?.waiting),
     };
   });
+}
+
+/** The application ignores `--schema`, and the same ids can name other messages in its own inbox. */
+function requireSameMessages(selected: readonly ParkedKey[], ofApplication: readonly ParkedKey[]): void {
+  const messageIds = new Map(selected.map(({ id, messageId }) => [id, messageId]));
+  if (ofApplication.every(({ id, messageId }) => messageIds.get(id) === messageId)) return;
+  throw new UsageError(
+    'the application uses another inbox than this command. Use a configuration file whose "app" has the selected one. Nothing was changed.',
+  );
 }
 
 function discard(call: Invocation<InboxChange>): Promise<CommandResult> {
