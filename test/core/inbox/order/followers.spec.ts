@@ -29,7 +29,9 @@ import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { rabbitmq, redis } from '../../../support/brokers.js';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { gate } from '../../../support/gate.js';
+import { Telemetry } from '../../../support/telemetry.js';
 import { inboxImports } from '../inbox-app.js';
+import { KAFKA } from './brokers.js';
 import { send, stepEvent, untilBacklog } from './steps.js';
 
 @Injectable()
@@ -187,6 +189,35 @@ describe.skipIf(redis.mayLack)('the followers of a parked message', () => {
     expect(await effects()).toEqual([2, 3]);
   });
 
+  it('are counted as far as they have run if a later step of a discard fails', async () => {
+    const { parked, database } = await held();
+    await database.query(`create function fail() returns trigger language plpgsql as $$ begin raise disk_full; end $$;
+      create trigger fail before delete on processed_events_failed for each row when (old.id = 3) execute function fail()`);
+    expect(await parked.unblock('discard', {}, {})).toEqual({
+      count: 1,
+      failed: [],
+      followers: { processed: 1, waiting: 1 },
+    });
+  });
+
+  it("leave no payload in the planner's statistics", async () => {
+    const { database } = await held();
+    await database.query('analyze processed_events_failed');
+    const sampled = await database.query("select attname from pg_stats where tablename = 'processed_events_failed'");
+    expect(sampled).toContainEqual({ attname: 'hold' });
+    expect(sampled).not.toContainEqual({ attname: 'arrival' });
+  });
+
+  it('are counted as held, and neither as failed nor as parked', async () => {
+    const telemetry = new Telemetry().start();
+    onTestFinished(() => telemetry.stop());
+    await held();
+    const consumer = { 'messaging.consumer.group.name': 'accounts' };
+    const counted = (outcome: string) => telemetry.value('inbox.messages', { ...consumer, 'inbox.outcome': outcome });
+    expect([await counted('held'), await counted('failed'), await counted('unavailable')]).toEqual([2, 0, 0]);
+    expect(await telemetry.value('inbox.parked.messages', consumer)).toBe(1);
+  });
+
   it('do not run when one behind them is discarded', async () => {
     const { parked, effects, database } = await held();
     await database.query("delete from processed_events_failed where hold = 'holds'");
@@ -221,7 +252,7 @@ function recorder(options?: InboxConsumerOptions) {
   @Controller()
   class Accounts {
     @Inbox('accounts', options)
-    @on('order.placed')
+    @on('order.placed', 'outbox.event.order')
     async apply(@Payload() data: unknown, @Ctx() context: RmqContext, @InboxEnvelope() { payload }: ReceivedEvent) {
       if (Object(payload).step === 1) throw new NonRetryableError('no address');
       calls.push({ data, context });
@@ -242,7 +273,33 @@ it("a follower gets the @Payload() that Nest's TCP server has passed", async () 
   expect(calls).toMatchObject([0, 2].map((step) => ({ data: { specversion: '1.0', data: { step } } })));
 });
 
+it.skipIf(KAFKA.mayLack)("a follower gets its record's key and time from Kafka", async () => {
+  const [queue, { Accounts, calls }] = [await KAFKA.open(), recorder()];
+  await send(queue, 0, 1, 2);
+  const server = Object(queue.consumer());
+  const consumer = await startConsumer(
+    { ...server, options: { ...server.options, subscribe: { fromBeginning: true } } },
+    [Accounts],
+  );
+  await untilBacklog(consumer, { parked: 1, waiting: 1 });
+  await consumer.parked.discard({});
+  const [live, follower] = calls.map(({ context }) => context.getMessage());
+  expect(live?.key).toBeTruthy();
+  expect(follower).toMatchObject({ key: live?.key, timestamp: expect.stringMatching(/^\d{13}$/) });
+});
+
 describe.skipIf(rabbitmq.mayLack)('on RabbitMQ', () => {
+  it('a follower whose arrival is set to null gets the payload from its body', async () => {
+    const [queue, { Accounts, calls }] = [await openRabbitmq(), recorder()];
+    const deserialize = () => ({ pattern: 'order.placed', data: 'the wrong field' });
+    const consumer = await startConsumer(queue.consumer({ deserializer: { deserialize } }), [Accounts]);
+    await send(queue, 1, 2);
+    await untilBacklog(consumer, { parked: 1, waiting: 1 });
+    await consumer.database.query('update processed_events_failed set arrival = null');
+    await consumer.parked.discard({});
+    expect(calls).toMatchObject([{ data: { step: 2 } }]);
+  });
+
   it('a follower keeps what its deserializer, its properties and its signature have shown on arrival', async () => {
     let isExpired = false;
     const source: InboxSource = {

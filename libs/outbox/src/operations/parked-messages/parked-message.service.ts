@@ -135,20 +135,16 @@ export class ParkedMessageService {
   ): Promise<{ readonly count: number } & Pick<RedriveResult, 'failed' | 'followers'>> {
     const messages = await this.keys(checkFilter(action, filter, PARKED_FILTER, { mayBeEmpty: true }), action);
     const { count, lines } = await unblockParked(this.store, this.audit, { ...change, action, messages }, this.warn);
-    // The change has committed, so the caller must not see it fail because its followers could not run.
-    const outcome = await this.runFollowers(lines).catch(async (error: unknown) => {
-      this.warn(logLine('could not run the waiting messages, redrive them', { error: describeError(error) }));
-      let waiting = 0;
-      for (const line of lines) waiting += await this.store.holds.countUntried(line).catch(() => 0);
-      return { failed: [], followers: { processed: 0, waiting } };
-    });
-    return { count, ...outcome };
+    return { count, ...(await this.runFollowers(lines)) };
   }
 
   /** @internal Continues the lines that a discard or a release has unblocked. */
   async runFollowers(lines: readonly Line[]): Promise<Pick<RedriveResult, 'failed' | 'followers'>> {
     const run = this.newRun();
-    const { failed, followers } = await this.complete(run, () => run.continueLines(lines));
+    // The change has committed, so the caller must not see it fail because its followers could not run.
+    const report = (error: unknown): void =>
+      this.warn(logLine('could not run the waiting messages, redrive them', { error: describeError(error) }));
+    const { failed, followers } = await this.complete(run, () => run.continueLines(lines).catch(report));
     return { failed, ...(followers && { followers }) };
   }
 

@@ -70,12 +70,15 @@ export class RedriveRun {
   }
 
   async continueLines(lines: readonly Line[]): Promise<void> {
+    for (const line of lines) this.unfinished.set(keyOf(line), line);
     for (const line of lines) await this.continueLine(line);
   }
 
   async finish(): Promise<RedriveResult> {
     const { processed, failed, leftOut, followers } = this;
-    for (const line of this.unfinished.values()) followers.waiting += await this.services.holds.countUntried(line);
+    // The work has committed, so an outage must not hide its result. Health reports what is still held.
+    for (const line of this.unfinished.values())
+      followers.waiting += await this.services.holds.countUntried(line).catch(() => 0);
     return {
       processed,
       failed,
@@ -100,9 +103,8 @@ export class RedriveRun {
       await this.run(last).catch((error: unknown) => this.stopWithoutHandler(error));
       next = await holds.next(line, last.id);
     }
-    const key = line.digest + line.consumer;
-    if (next === undefined) this.unfinished.delete(key);
-    else this.unfinished.set(key, line);
+    if (next === undefined) this.unfinished.delete(keyOf(line));
+    else this.unfinished.set(keyOf(line), line);
   }
 
   private async run(message: RedrivenMessage): Promise<RedriveOutcome> {
@@ -135,4 +137,8 @@ export class RedriveRun {
     new Logger('Inbox').warn(error.message);
     return undefined;
   }
+}
+
+function keyOf({ digest, consumer }: Line): string {
+  return digest + consumer;
 }
