@@ -53,6 +53,15 @@ describe('a blocked aggregate', () => {
     expect(accepted(fine)).toEqual([1n, 2n, 3n]);
   });
 
+  it('is listed on a later page if the first one is full', async () => {
+    for (const order of ['a', 'b', 'c']) {
+      answers.set(order, 'dead');
+      await placed(order);
+    }
+    const after = (await blocked().list({}, { limit: 2 })).at(-1)?.heldBy.id;
+    expect(await blocked().list({}, { limit: 2, after })).toMatchObject([{ aggregateId: 'c' }]);
+  });
+
   it('continues in order when it is released, and its dead letter remains', async () => {
     const [order, other] = [randomUUID(), randomUUID()];
     answers.set(order, 'dead').set(other, 'dead');

@@ -1,7 +1,7 @@
 import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
-import { BLOCKED_KEY_FILTER, checkFilter } from '../../core/manual-changes/filters.js';
+import { BLOCKED_KEY_FILTER, checkDeliveryIds, checkFilter } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';
@@ -53,9 +53,15 @@ export class BlockedKeyService {
    * Lists aggregates that are blocked by a dead letter or a retrying event, oldest first.
    *
    * @param options.limit 1 to 10,000, default 100.
+   * @param options.after `heldBy.id` of the last entry of the previous page.
    */
-  list(filter: BlockedKeyFilter = {}, options: { readonly limit?: number } = {}): Promise<readonly BlockedKey[]> {
-    return this.read(filter, { limit: wholeNumber('limit', options.limit, 100, 1, MAX_LISTED) });
+  list(
+    filter: BlockedKeyFilter = {},
+    options: { readonly limit?: number; readonly after?: string } = {},
+  ): Promise<readonly BlockedKey[]> {
+    const { limit, after } = options;
+    if (after !== undefined) checkDeliveryIds([after]);
+    return this.read(filter, { limit: wholeNumber('limit', limit, 100, 1, MAX_LISTED), after });
   }
 
   /** @internal All aggregates that `release` would change. */
@@ -97,8 +103,8 @@ export class BlockedKeyService {
   }
 
   private async read(filter: BlockedKeyFilter, options: ReadOptions): Promise<readonly BlockedKey[]> {
-    const { status, needsFollowers, isReleasable, limit } = options;
-    const values = LIST_BLOCKED.values(filter, { status, needsFollowers, isReleasable, limit });
+    const { status, needsFollowers, isReleasable, limit, after } = options;
+    const values = LIST_BLOCKED.values(filter, { status, needsFollowers, isReleasable, limit, after });
     return (await queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values)).map(toBlockedKey);
   }
 }
@@ -108,6 +114,7 @@ interface ReadOptions {
   readonly needsFollowers?: boolean;
   readonly isReleasable?: boolean;
   readonly limit?: number;
+  readonly after?: string | undefined;
 }
 
 function isListed(filter: BlockedKeyFilter): filter is BlockedKey {

@@ -11,6 +11,7 @@ export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
   needsFollowers: 'boolean',
   isReleasable: 'boolean',
   limit: 'bigint',
+  after: 'bigint',
 });
 export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
 
@@ -37,6 +38,7 @@ where ${SELECTED}
     d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and (d.available_at > clock_timestamp() or ${IS_DEFERRED})))
   and (${p.needsFollowers} is not true or exists (
     select ${ofAggregate(names, 'd.ordering_key', 'd.destination')} and k.status = ${PENDING} and k.id > d.id))
+  and (${p.after} is null or d.id > ${p.after})
 order by d.id limit ${p.limit}`;
 }
 
