@@ -1,3 +1,4 @@
+import { OutboxHealthService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readVitalSignsSql } from '../../../libs/outbox/src/operations/health/health.sql.js';
 import { type OutboxQueue, startOutboxQueue, tableNames } from '../../support/outbox-queue.js';
@@ -41,5 +42,31 @@ describe.each([5000, 3])('the health check with 200,000 pending events of up to 
         select 'memory', 'host ' || n, 'host', n, 1 from generate_series(1, 2000) n; analyze outbox_destination_receiver`);
     const [row] = await queue.database.query(`explain (format json) ${readVitalSignsSql(tableNames)}`, [['memory']]);
     expect(JSON.stringify(row)).not.toContain('"JIT"');
+  });
+});
+
+describe('the health check with 100,000 events behind a dead letter, which no claim has set aside', () => {
+  let queue: OutboxQueue;
+  beforeAll(async () => {
+    queue = await startOutboxQueue();
+    await queue.database.query(`insert into outbox_delivery
+        (event_id, destination, payload_bytes, ordering_key, lane, status, holds_key, available_at)
+      select gen_random_uuid(), 'memory', 20, 7, 7, (n = 0)::int, n = 0, now() - interval '1 hour' from generate_series(0, 100000) n`);
+    await queue.database.query('vacuum (analyze) outbox_delivery');
+  });
+  afterAll(() => queue.close());
+  const conditions = async () => (await queue.module.get(OutboxHealthService).check()).destinations[0]?.conditions;
+
+  it.each(['now()', 'null'])('reads few pages if paused_at is %s', async (pausedAt) => {
+    await queue.database.query(`update outbox_destination set paused_at = ${pausedAt}`);
+    const { buffers } = await explain(queue.database.url, readVitalSignsSql(tableNames), [['memory']]);
+    expect(buffers).toBeLessThan(FEW_PAGES);
+  });
+
+  it("still finds that nothing delivers another aggregate's event behind them", async () => {
+    expect(await conditions()).not.toContain('stopped');
+    await queue.database.query(`insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, available_at)
+      values (gen_random_uuid(), 'memory', 20, 39, 7, now() - interval '5 minutes')`);
+    expect(await conditions()).toContain('stopped');
   });
 });

@@ -45,7 +45,7 @@ export function describeHold(
     case 'paused':
       return `${name} is paused, so nothing is sent until you run:\n  ${commandLine(['resume', destination], { reason }, options)}`;
     case 'unconfigured':
-      return `No dispatcher is known to have the destination ${name}, so nothing is sent until one starts. If it is gone for good, discard all of its queued events, dead letters and scheduled events:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
+      return `No dispatcher is known to have the destination ${name}, so nothing is sent. Start one that has it. Only if it is gone for good, discard all of its queued events, dead letters and scheduled events:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
     case 'breaker':
       return `Events for ${name} wait for an open circuit breaker. To try the receiver now, and end the backoff of its retrying events, run:\n  ${commandLine(['events', 'retry'], { destination, endpoint, reason }, options)}`;
   }

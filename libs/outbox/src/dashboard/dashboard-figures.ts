@@ -111,16 +111,16 @@ function statusOf(health: DestinationHealth | undefined): DestinationStatus {
   return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';
 }
 
-/** Adds to each lagging destination the oldest aggregate that waits behind a dead letter, if there is one. */
+/** Adds to each blocked destination the oldest aggregate whose events wait behind a failed one. */
 export function withBlockedKeys(
   { blockedKeys }: Pick<DashboardServices, 'blockedKeys'>,
   destinations: readonly DestinationFigures[],
 ): Promise<(DestinationFigures & { readonly blockedKey?: BlockedKey | undefined })[]> {
   return Promise.all(
     destinations.map(async (figures) => {
-      if (figures.status !== 'lagging' || figures.dead === 0) return figures;
+      if (figures.blockedReason === undefined) return figures;
       // The overview must also work for a role that may not read the event log.
-      return { ...figures, blockedKey: await blockedKeys.findHeldByDeadLetter(figures.name).catch(() => undefined) };
+      return { ...figures, blockedKey: await blockedKeys.findHeldBack(figures.name).catch(() => undefined) };
     }),
   );
 }

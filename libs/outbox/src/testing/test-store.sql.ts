@@ -1,5 +1,6 @@
-import { DEAD, DONE, PENDING } from '../core/database/fragments.sql.js';
+import { DONE, PENDING } from '../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../core/database/table-names.js';
+import { queueState } from '../operations/delivery-state.sql.js';
 
 /**
  * Reads the logged events of type $1 (null for all), oldest first, including the current transaction's events. Locks
@@ -20,18 +21,17 @@ order by e.created_at, e.id`;
  */
 export function readUnfinishedSql(names: OutboxNames): string {
   return `select d.id::text, d.event_id::text, d.destination, e.type,
-  case when d.status = ${DEAD} then 'dead'
-    when d.lease_until >= clock_timestamp() then 'processing'
-    when d.available_at > clock_timestamp() then 'waiting'
+  case when q.state = 'dead' then 'dead'
+    when q.state = 'in-flight' then 'processing'
+    when q.state <> 'waiting' and d.available_at > clock_timestamp() then 'waiting'
     when t.paused_at is not null then 'paused'
     when t.failures > 0 then 'unreachable'
-    when exists (select 1 from ${names.delivery} b
-      where b.destination = d.destination and b.ordering_key = d.ordering_key and b.id < d.id and b.status = ${DEAD} and b.holds_key)
-    then 'blocked'
+    when q.state = 'waiting' then 'blocked'
     else 'due' end as state,
   d.attempts, coalesce(d.last_error, t.last_error) as error,
   (extract(epoch from d.available_at - clock_timestamp()) * 1000)::float8 as due_in_ms
 from ${names.delivery} d
+cross join lateral (select ${queueState(names)} as state offset 0) q
 left join ${names.event} e on e.id = d.event_id
 left join ${names.destination} t on t.destination = d.destination
 where d.status <> ${DONE}

@@ -22,7 +22,7 @@ export interface UnfinishedDelivery {
   /** Undefined if the event is no longer in the event log. */
   readonly type: string | undefined;
   /**
-   * `waiting`: in backoff; `due`: not claimed yet; `blocked`: behind a dead letter of its aggregate; `unreachable`: the
+   * `waiting`: in backoff; `due`: not claimed yet; `blocked`: behind an earlier event of its aggregate; `unreachable`: the
    * circuit breaker is open; `paused`: an operator paused the destination; `processing`: leased; `dead`: a dead letter.
    */
   readonly state: 'waiting' | 'due' | 'blocked' | 'unreachable' | 'paused' | 'processing' | 'dead';

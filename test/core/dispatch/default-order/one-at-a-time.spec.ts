@@ -1,8 +1,10 @@
+import { DeadLetterService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
 import { claimValues } from '../../../../libs/outbox/src/core/dispatch/store/claim-steps.sql.js';
 import type { Claim } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { byHand } from '../../../support/by-hand.js';
 import { claimRequest, finalization, idsOf, mustClaim, tableNames } from '../../../support/outbox-queue.js';
 import { changed, type OrderApp, startOrderApp } from './order-app.js';
 
@@ -61,21 +63,46 @@ describe('deliveries that become visible in front of a running one', () => {
   });
 });
 
-it('a claim reads the backlog of an aggregate once, and not again for each batch', async () => {
-  const app = await startOrderApp();
-  await app.emit(...list(5000));
-  const store = app.openStore();
-  const first = await mustClaim(store, { batchSize: 10 });
-  await store.finalize(first, finalization({ delivered: idsOf(first) }));
+const redrive = (app: OrderApp) =>
+  app.module.get(DeadLetterService).redrive({ destination: 'memory' }, byHand, { allowOutOfOrder: true });
 
-  const client = new pg.Client(app.database.url);
-  await client.connect();
-  onTestFinished(() => client.end());
-  await client.query('begin; set enable_seqscan = off; set enable_bitmapscan = off; set enable_sort = off');
-  const values = claimValues(claimRequest({ batchSize: 10 }), { isAlone: true });
-  expect((await client.query(claimDeliveriesSql(tableNames), values)).rows).toHaveLength(10);
-  const { rows } = await client.query(
-    `select pg_stat_get_xact_tuples_returned('outbox_delivery_key'::regclass)::int as read`,
-  );
-  expect(rows[0].read).toBeLessThan(200);
+it('redriven dead letters wait for a later event of their aggregate that is running', async () => {
+  const app = await startOrderApp();
+  const store = app.openStore();
+  await app.emit(...list(3));
+  for (const _ of [1, 2]) {
+    const claim = await mustClaim(store, { batchSize: 1 });
+    const dead = idsOf(claim).map((id) => ({ id, error: 'rejected', blocksKey: false }));
+    await store.finalize(claim, finalization({ dead }));
+  }
+  expect(stepsOf(await mustClaim(store))).toEqual([3]);
+  expect(await redrive(app)).toBe(2);
+  expect((await app.openStore().claim(claimRequest())).kind).not.toBe('claimed');
 });
+
+it.each(['new', 'redriven'])(
+  'a claim reads the %s backlog of an aggregate once, and not again for each batch',
+  async (kind) => {
+    const app = await startOrderApp();
+    await app.emit(...list(5000));
+    if (kind === 'redriven') {
+      await app.database.query('update outbox_delivery set status = 1, lease_version = 7, is_checked = true');
+      await redrive(app);
+      await app.database.query('vacuum outbox_delivery');
+    }
+    const store = app.openStore();
+    const first = await mustClaim(store, { batchSize: 10 });
+    await store.finalize(first, finalization({ delivered: idsOf(first) }));
+
+    const client = new pg.Client(app.database.url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    await client.query('begin; set enable_seqscan = off; set enable_bitmapscan = off; set enable_sort = off');
+    const values = claimValues(claimRequest({ batchSize: 10 }), { isAlone: true });
+    expect((await client.query(claimDeliveriesSql(tableNames), values)).rows).toHaveLength(10);
+    const { rows } = await client.query(
+      `select pg_stat_get_xact_tuples_returned('outbox_delivery_key'::regclass)::int as read`,
+    );
+    expect(rows[0].read).toBeLessThan(200);
+  },
+);

@@ -1,4 +1,5 @@
-import { BlockedKeyService, OutboxHealthService } from 'nestjs-transactional-outbox';
+import { BlockedKeyService, DeadLetterService, OutboxHealthService, ReplayService } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
 import { outboxHere } from '../../../cli/outbox-cli.js';
 import { byHand } from '../../../support/by-hand.js';
@@ -8,7 +9,7 @@ import { changed, type OrderApp, startOrderApp } from './order-app.js';
 const DEAD = { kind: 'dead', error: 'rejected' } as const;
 const DEFERRED = { kind: 'defer', reason: 'waits for step 2', delayMs: 60_000 } as const;
 const RETRIED = { kind: 'retry', error: 'busy' } as const;
-const WAYS_OUT = /`outbox keys blocked --destination memory`, and \w+ or discard it, or release .*"ordered: false"/;
+const WAYS_OUT = /Fix the cause, or deploy the receiver .*`outbox keys blocked --destination memory`/;
 
 const cli = (app: OrderApp, ...args: string[]) => outboxHere([...args, '--url', app.database.url]);
 const healthOf = async (app: OrderApp) => (await app.module.get(OutboxHealthService).check()).destinations[0];
@@ -30,7 +31,7 @@ describe('a dead letter that holds back later events', () => {
       conditions: ['dead letters', 'blocked'],
       reasons: ['1 dead letter', expect.stringMatching(WAYS_OUT)],
     });
-    expect((await cli(app, 'status')).out).toContain('memory: a dead letter holds back the later events');
+    expect((await cli(app, 'status')).out).toMatch(/memory: event \S+ holds back the later events .*rejected/);
 
     await app.module.get(BlockedKeyService).release({ destination: 'memory' }, byHand);
     expect((await healthOf(app))?.conditions).toEqual(['dead letters']);
@@ -56,9 +57,11 @@ describe('a deferred event', () => {
     app.answers.push(DEFERRED);
     await app.delivered();
     expect(blockedLines(warnings)).toEqual([expect.stringMatching(WAYS_OUT)]);
+    expect(blockedLines(warnings)[0]).toContain('waits for step 2');
+    expect(blockedLines(warnings)[0]).not.toMatch(/discard|release|ordered: false/);
     expect(await healthOf(app)).toMatchObject({ status: 'up' });
     await app.database.query(`update outbox_delivery set created_at = now() - interval '10 minutes'`);
-    expect((await healthOf(app))?.reasons.at(-1)).toMatch(/^a deferred event holds back/);
+    expect((await healthOf(app))?.reasons.at(-1)).toMatch(/holds back .*waits for step 2/);
     expect((await cli(app, 'keys', 'blocked')).out).toMatch(/order a +1 .* deferred until/);
   });
 
@@ -107,4 +110,68 @@ it('a release does not pass an event that is being retried', async () => {
   await app.delivered();
   expect(await app.module.get(BlockedKeyService).release({ aggregateId: 'a' }, byHand)).toBe(0);
   expect(await app.delivered()).toEqual([]);
+});
+
+describe('an event that fails with an ordinary error', () => {
+  const age = (app: OrderApp) =>
+    app.database.query(`update outbox_delivery set created_at = now() - interval '10 minutes'`);
+
+  it('is reported as a holder by the log, health, status and failures once its destination lags', async () => {
+    const app = await startOrderApp();
+    const warnings = captureLog('warn');
+    const [id] = await app.emit(changed('a', 1));
+    app.answers.push(RETRIED, RETRIED, RETRIED);
+    await app.delivered();
+    await app.emit(changed('a', 2), changed('a', 3));
+    await app.makeDue();
+    await app.delivered();
+    expect(blockedLines(warnings)).toEqual([]);
+    expect(await healthOf(app)).toMatchObject({ status: 'up' });
+
+    await age(app);
+    await app.makeDue();
+    await app.delivered();
+    expect(blockedLines(warnings)).toEqual([expect.stringMatching(`${id}.*busy.*${WAYS_OUT.source}`)]);
+    expect((await healthOf(app))?.conditions).toContain('blocked');
+    expect((await cli(app, 'status')).out).toContain(`event ${id} holds back the later events of its aggregate (busy)`);
+    expect((await cli(app, 'failures')).out).toContain('Held back: 2 later events.');
+  });
+
+  it('is not reported as a holder while nothing waits behind it', async () => {
+    const app = await startOrderApp();
+    const warnings = captureLog('warn');
+    await app.emit(changed('a', 1), changed('b', 1));
+    await age(app);
+    app.answers.push(RETRIED);
+    await app.delivered();
+    expect(blockedLines(warnings)).toEqual([]);
+    expect((await healthOf(app))?.conditions).toEqual(['lagging']);
+    expect((await cli(app, 'failures')).out).not.toContain('Held back');
+  });
+
+  it('leaves its followers blocked in the result of drain()', async () => {
+    const app = await startOrderApp();
+    await app.emit(changed('a', 1), changed('a', 2));
+    app.answers.push(RETRIED);
+    expect((await drain(app.module)).left.map(({ state }) => state)).toEqual(['waiting', 'blocked']);
+    expect((await drain(app.module, { retries: 'now' })).left).toEqual([]);
+  });
+});
+
+it.each([
+  ['redriven', DEAD, (app: OrderApp) => app.module.get(DeadLetterService).redrive({ destination: 'memory' }, byHand)],
+  ['replayed', undefined, (app: OrderApp) => app.module.get(ReplayService).replay({ destination: 'memory' }, byHand)],
+])('a %s event is listed as a failure once it is deferred, and not before', async (_, first, repair) => {
+  const app = await startOrderApp();
+  await app.emit(changed('a', 1));
+  if (first) app.answers.push(first);
+  await app.delivered();
+  await repair(app);
+  expect((await cli(app, 'failures')).out).toContain('No failures.');
+  app.answers.push(DEFERRED);
+  await app.delivered();
+  expect((await cli(app, 'failures')).out).toMatch(/1 retrying at memory.*\n.*waits for step 2/);
+  expect((await cli(app, 'events', 'retry', '--destination', 'memory', '--reason', 'fixed', '--yes')).code).toBe(0);
+  expect((await app.delivered()).at(-1)).toBe(1);
+  expect(await app.deliveries()).toEqual([]);
 });

@@ -67,16 +67,22 @@ function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOpti
   const receiver = group.state === 'parked' ? { consumer: name } : { destination: name, endpoint };
   const flags = { ...receiver, cause: group.cause, reason: 'fixed' };
   const stale = [
-    `  These cannot be applied in order. To apply them over newer data, add ${ALLOW_FLAG} to that command. To drop them:`,
+    `  These cannot be applied in order, so first check what their aggregates lack. To apply them over newer data, add ${ALLOW_FLAG} to that command. To drop them:`,
     `  ${commandLine([group.state === 'parked' ? 'inbox' : 'dead-letters', 'discard'], { ...flags, reason: 'stale' }, connection)}`,
   ];
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.example || 'No error was kept.'}`,
     ...(group.count > 1 && group.example !== group.pattern ? [`  Grouped as: ${group.pattern}`] : []),
+    ...(group.state !== 'parked' && group.followers ? [followersText(group.followers, name, connection)] : []),
     `  ${commandLine(COMMANDS[group.state], flags, connection)}`,
     ...(group.state !== 'retrying' && group.example.includes(ALLOW_FLAG) ? stale : []),
   ]
     .map(printable)
     .join('\n');
+}
+
+function followersText(followers: number, destination: string, connection: ConnectionOptions): string {
+  const list = commandLine(['keys', 'blocked'], { destination }, connection);
+  return `  Held back: ${pluralize(followers, 'later event')}. See \`${list}\`.`;
 }

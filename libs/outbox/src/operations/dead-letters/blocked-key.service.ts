@@ -1,4 +1,4 @@
-import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
+import { PENDING } from '../../core/database/fragments.sql.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { BLOCKED_KEY_FILTER, checkDeliveryIds, checkFilter } from '../../core/manual-changes/filters.js';
@@ -22,7 +22,7 @@ export interface BlockedKey {
     readonly id: string;
     readonly eventId: string;
     readonly type: string | undefined;
-    /** `dead` needs an operator; `waiting` will be retried. */
+    /** `dead` needs an operator; `waiting` is still retried. */
     readonly state: 'dead' | 'waiting';
     /** Whether its handler or receiver has asked for a later attempt. */
     readonly isDeferred: boolean;
@@ -69,14 +69,14 @@ export class BlockedKeyService {
     return this.read(filter, { isReleasable: true });
   }
 
-  /** @internal The oldest aggregate whose first event is still retried, even if it is due or in flight. */
+  /** @internal The oldest aggregate whose first event is still retried. */
   async findRetrying(filter: BlockedKeyFilter): Promise<BlockedKey | undefined> {
     return (await this.read(filter, { status: PENDING, limit: 1 }))[0];
   }
 
-  /** @internal The oldest aggregate that has events waiting behind a dead letter. */
-  async findHeldByDeadLetter(destination: string): Promise<BlockedKey | undefined> {
-    return (await this.read({ destination }, { status: DEAD, needsFollowers: true, limit: 1 }))[0];
+  /** @internal The oldest aggregate that has events waiting behind its holder. */
+  async findHeldBack(destination: string): Promise<BlockedKey | undefined> {
+    return (await this.read({ destination }, { needsFollowers: true, limit: 1 }))[0];
   }
 
   /**

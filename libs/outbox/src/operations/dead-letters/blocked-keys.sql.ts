@@ -1,9 +1,10 @@
-import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
+import { DEAD } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_DEFERRED, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { UNORDER } from '../../core/dispatch/store/waiting-deliveries.sql.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
+import { countFollowers, hasFollowers, isHolder } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
@@ -15,29 +16,22 @@ export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
 });
 export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
 
-const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
+const selected = (names: OutboxNames): string => `${isHolder(names)} and ${LIST_BLOCKED.matches()}`;
 
 /** Most deferrals end by themselves, so one is passed only if the filter names its aggregate. */
 const IS_RELEASABLE = `(d.status = ${DEAD} or (${IS_DEFERRED} and ${LIST_BLOCKED.placeholders.aggregateId} is not null))`;
 
-/**
- * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
- * one, and so is a failed one that is due, unless `status` asks for it. A deferred one is listed even then, because a dispatcher
- * with a schedule leaves it due most of the time. Uses `…_holding` and `…_key`. Locks nothing.
- */
+/** The holders, oldest first. Uses `…_holding` and `…_key`. Locks nothing. */
 export function listBlockedKeysSql(names: OutboxNames): string {
   const p = LIST_BLOCKED.placeholders;
   return `select d.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, d.id::text, d.event_id, e.type,
   case d.status when ${DEAD} then 'dead' else 'waiting' end as state, d.available_at, d.last_error as error,
   (${IS_DEFERRED}) is true as is_deferred,
-  (select count(*) ${ofAggregate(names, 'd.ordering_key', 'd.destination')}
-      and k.status = ${PENDING} and k.id > d.id)::int as followers
+  ${countFollowers(names)} as followers
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-where ${SELECTED}
-  and coalesce(d.status = ${p.status}, case when ${p.isReleasable} then ${IS_RELEASABLE} is true end,
-    d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and (d.available_at > clock_timestamp() or ${IS_DEFERRED})))
-  and (${p.needsFollowers} is not true or exists (
-    select ${ofAggregate(names, 'd.ordering_key', 'd.destination')} and k.status = ${PENDING} and k.id > d.id))
+where ${selected(names)}
+  and (${p.status} is null or d.status = ${p.status}) and (${p.isReleasable} is not true or ${IS_RELEASABLE})
+  and (${p.needsFollowers} is not true or ${hasFollowers(names)})
   and (${p.after} is null or d.id > ${p.after})
 order by d.id limit ${p.limit}`;
 }
@@ -57,7 +51,7 @@ export function releaseBlockedKeysSql(names: OutboxNames): string {
   where ${condition} and d.id = any (array(select id from selected)) returning d.event_id, d.destination`;
   return `with ${operationId(names)}, selected as materialized (
   select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-  where ${SELECTED} and ${IS_RELEASABLE} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
+  where ${selected(names)} and ${IS_RELEASABLE} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
 ), dead as (${release('holds_key = false', `d.status = ${DEAD}`)}
 ), deferred as (${release(UNORDER, IS_DEFERRED)}
 ), changed as (select event_id, destination from dead union all select event_id, destination from deferred

@@ -5,6 +5,7 @@ import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { isBeyondRecords } from '../dedupe-window.sql.js';
+import { countFollowers, isHolder } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 const CHANGE_TYPES = { ...AUDIT_TYPES, limit: 'bigint', confirmedIds: 'bigint[]' };
@@ -82,9 +83,7 @@ where ${SELECTED}`;
 /** Dead letter $1 with its event and history. Locks nothing; zero rows mean that it does not exist. */
 export function showDeadLetterSql(names: OutboxNames): string {
   return `select ${COLUMNS}, d.history, d.redrives,
-  (select count(*) from ${names.delivery} f
-    where d.holds_key and f.destination = d.destination and f.lane = d.lane and f.ordering_key = d.ordering_key
-      and f.status = ${PENDING} and f.id > d.id)::int as followers,
+  case when ${isHolder(names)} then ${countFollowers(names)} else 0 end as followers,
   e.created_at as emitted_at, e.version, e.sequence::text, e.headers, e.payload::text as payload
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where d.id = $1 and d.status = ${DEAD}`;
@@ -92,7 +91,8 @@ where d.id = $1 and d.status = ${DEAD}`;
 
 /**
  * Queues the oldest `limit` dead letters again, due after `delayMs` and `spacingMs` apart. A delivery that was blocking, or
- * is not due at once, blocks its aggregate until it is claimed. Locks those rows. Returns one row for each destination.
+ * is not due at once, blocks its aggregate until it is claimed. Each counts as never claimed, so that a claim's search for a
+ * running delivery can end at it (docs/contributing/decisions/0014). Locks those rows. Returns one row for each destination.
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
   const p = REDRIVE_DEAD.placeholders;
@@ -103,7 +103,7 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
 ), changed as (
   update ${names.delivery} d
   set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
-    available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
+    lease_version = 0, is_checked = false, last_error = null, available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
     holds_key = d.holds_key or (d.lane is not null and n.wait_ms > 0),
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     allows_out_of_order = d.allows_out_of_order or ${p.allowOutOfOrder}, history = ${withRedrive(p.actor)}

@@ -1,7 +1,7 @@
 import type { DataSourceClient } from '../../core/database/application-clients.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { heldBackAdvice } from '../../core/dispatch/diagnostics/held-back.js';
+import { heldBackAdvice, LAGGING_AFTER_MS } from '../../core/dispatch/diagnostics/held-back.js';
 import { type FirstTickAge, readTicks } from '../../core/dispatch/schedule/cron-package.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
@@ -35,8 +35,8 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
  * `undecided`: refusals such as 503, which spend no attempts.
  * `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
  * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
- * scheduled, overdue or dead for a destination that no running dispatcher has. `blocked`: events wait behind a dead letter,
- * or lag behind a deferred event. `missed events`: another process has stored events without this listener.
+ * scheduled, overdue or dead for a destination that no running dispatcher has. `blocked`: events wait behind a failed one,
+ * and the destination lags or has dead letters. `missed events`: another process has stored events without this listener.
  */
 export type DestinationCondition =
   | 'database'
@@ -74,7 +74,10 @@ export interface DestinationHealth {
   readonly dead: number;
 }
 
-export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = { stalledAfterMs: 60_000, laggingAfterMs: 300_000 };
+export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = {
+  stalledAfterMs: 60_000,
+  laggingAfterMs: LAGGING_AFTER_MS,
+};
 
 /** Deliveries are recorded once a second, so a destination with more recent progress may still be delivering. */
 const PROGRESS_DELAY_MS = 2000;
@@ -132,8 +135,7 @@ export function assessDestination(
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
   if (isLagging) found.set('lagging', `the oldest event has waited for ${durationInWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
-  if (signs.holder === 'dead letter' || (signs.holder !== undefined && isLagging))
-    found.set('blocked', heldBackAdvice(signs.holder, destination, signs.schema));
+  if (signs.holder && (isLagging || dead > 0)) found.set('blocked', blockedReason(signs.holder, signs));
   if (missedTypes && expectedSince)
     found.set('missed events', missedEventAdvice({ destination, missedTypes, expectedSince }, signs.schema));
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
@@ -168,6 +170,10 @@ function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
 
 function unconfiguredReason({ destination, schema, hasScheduledOrphans }: VitalSigns): string {
   return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or discard them with: ${retireCommand(destination, schema)}`;
+}
+
+function blockedReason(holder: NonNullable<VitalSigns['holder']>, { destination, schema }: VitalSigns): string {
+  return `event ${holder.eventId} holds back the later events of its aggregate (${holder.error ?? 'reason unknown'}). ${heldBackAdvice(destination, schema)}`;
 }
 
 function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {

@@ -10,8 +10,8 @@ import {
   POLL,
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
-import { headOf, IS_DEFERRED, IS_READY, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
-import { IS_RETRYING } from '../search/expressions.sql.js';
+import { headOf, IS_READY } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { hasFollowers, IS_IN_FLIGHT, isHolder, isRetrying } from '../delivery-state.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
@@ -19,7 +19,7 @@ export const FAILING_AFTER = 3;
 export const MOST_ENDPOINTS_COUNTED = 1000;
 
 const MOST_DEAD_COUNTED = 1000;
-/** How many deliveries are searched for an untried or a refused one. */
+/** How many deliveries are searched for a free, an untried or a refused one. */
 const MOST_EXAMINED = 100;
 
 /**
@@ -36,10 +36,6 @@ export function readVitalSignsSql(names: OutboxNames): string {
   // The lane is compared as a range, because with `=` the planner may walk the primary key for every empty lane.
   const firstOfLane = `(select d.available_at, d.created_at from ${delivery} d
       where d.destination = n.destination and d.lane >= l.lane and d.lane <= l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
-  const firstFree = `(select d.available_at from ${delivery} d
-    where d.destination = n.destination and ${IS_READY} and d.available_at <= now()
-      and d.id = ${headOf(names, 'd.ordering_key', 'n.destination')}
-    order by d.available_at, d.id limit 1)`;
   // The array and the null limit make the planner expect one destination. It would assume hundreds for a table without
   // statistics, and that cost would start JIT, which takes far longer than the statement.
   return `with named as (
@@ -62,7 +58,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
   case when t.failures = 0 and t.resume_at > now() - interval '1 second' then null else
-    (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, ${firstFree})) * 1000)::float8 end as due_ms,
+    (extract(epoch from clock_timestamp() - least(case when u.available_at <= now() then u.available_at end, ${freeHeadDueSince(names)})) * 1000)::float8 end as due_ms,
   case when t.failures > 0 then (extract(epoch from clock_timestamp() - ${untriedDueSince(names)}) * 1000)::float8 end as untried_due_ms,
   (select count(*) from (
     select from ${delivery} d where d.destination = n.destination and d.status = ${DEAD} limit ${MOST_DEAD_COUNTED}) x)::int as dead
@@ -77,6 +73,31 @@ left join lateral (
   left join lateral ${firstOfLane} f on true
 ) o on true
 order by n.destination`;
+}
+
+/**
+ * An expression: since when the first delivery of one of destination `n`'s aggregates has been due. Followers fill the front of
+ * `…_ready` while no claim sets them aside, as in a pause. Then some aggregates are sampled from `…_key` instead.
+ */
+function freeHeadDueSince(names: OutboxNames): string {
+  const isDue = `${IS_READY} and d.available_at <= now()`;
+  const nextHead = (
+    condition: string,
+  ): string => `select d.ordering_key, case when ${isDue} then d.available_at end as due_at
+      from ${names.delivery} d
+      where d.destination = n.destination and d.lane is not null and (d.status = ${PENDING} or d.holds_key) and ${condition}
+      order by d.ordering_key, d.id limit 1`;
+  return `(with recursive front as (
+      select d.id, d.ordering_key, d.available_at from ${names.delivery} d where d.destination = n.destination and ${isDue}
+      order by d.available_at, d.id limit ${MOST_EXAMINED}
+    ), heads as (
+      (${nextHead(`(select count(*) from front) = ${MOST_EXAMINED}`)})
+      union all
+      select next.* from heads h cross join lateral (${nextHead('d.ordering_key > h.ordering_key')}) next
+    )
+    select coalesce(
+      (select f.available_at from front f where f.id = ${headOf(names, 'f.ordering_key', 'n.destination')} limit 1),
+      (select min(h.due_at) from (select due_at from heads limit ${MOST_EXAMINED}) h)))`;
 }
 
 /** An expression: the earliest due time of destination `n`'s deliveries that have not failed and are not blocked. */
@@ -142,14 +163,12 @@ function refusedEvent(names: OutboxNames): string {
     order by f.id limit 1)`;
 }
 
-/** An expression: the `Holder` behind which events of destination `n` wait, or null. Reads the start of `…_holding`. */
+/** An expression: a holder behind which events of destination `n` wait, as JSON, or null. Reads the start of `…_holding`. */
 function holder(names: OutboxNames): string {
-  return `(select min(case d.status when ${DEAD} then 'dead letter' else 'deferred event' end)
-    from (select h.id, h.status, h.ordering_key, h.last_error from ${names.delivery} h
+  return `(select json_build_object('eventId', d.event_id, 'error', d.last_error)::text
+    from (select h.* from ${names.delivery} h
       where h.destination = n.destination and h.holds_key order by h.lane, h.ordering_key limit ${MOST_DEAD_COUNTED}) d
-    where (d.status = ${DEAD} or ${IS_DEFERRED})
-      and (select k.id ${ofAggregate(names, 'd.ordering_key', 'n.destination')} and k.id > d.id
-        order by k.ordering_key, k.id limit 1) is not null)`;
+    where ${isHolder(names)} and ${hasFollowers(names)} limit 1)`;
 }
 
 /** For each of the destinations $1, whether events wait because of the sender's own fault. Locks nothing. */
@@ -193,9 +212,9 @@ function failingEndpoints(names: OutboxNames): string {
 export function readBacklogSql(names: OutboxNames): string {
   return `with grouped as (
   select destination, attempts, status = ${DEAD} as is_dead,
-    case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
+    case when lease_until is null then 'none' when ${IS_IN_FLIGHT} then 'held' else 'ended' end as lease,
     count(*) as total, min(created_at) as oldest,
-    count(*) filter (where ${IS_RETRYING} and not is_waiting) as tried
+    count(*) filter (where ${isRetrying(names)}) as tried
   from ${names.delivery} d where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )

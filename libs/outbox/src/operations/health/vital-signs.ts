@@ -1,6 +1,5 @@
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Holder } from '../../core/dispatch/diagnostics/held-back.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { listUnconfigured } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
@@ -35,8 +34,8 @@ export interface VitalSigns {
   /** The newest error among the sampled deliveries. */
   readonly eventError: string | undefined;
   readonly refusedEvent?: { readonly eventId: string; readonly failingMs: number; readonly error: string };
-  /** What holds back later events of an aggregate. A dead letter takes precedence. */
-  readonly holder?: Holder | undefined;
+  /** One of the failed events behind which later ones wait. */
+  readonly holder?: { readonly eventId: string; readonly error: string | null };
   /** Failed attempts since the last delivery; a lower bound. */
   readonly failedAttempts: number;
   /** The number of expired leases among the sampled deliveries; a lower bound. */
@@ -66,7 +65,9 @@ export interface VitalSigns {
 }
 
 interface VitalSignsRow
-  extends Omit<VitalSigns, 'schema' | 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent'> {
+  extends Omit<VitalSigns, 'schema' | 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent' | 'holder'> {
+  /** A JSON object. */
+  readonly holder: string | undefined;
   /** A JSON object. */
   readonly refusedEvent: string | undefined;
   /** Undefined if the destination has no row: no dispatcher has served it yet, or it was retired. */
@@ -94,6 +95,7 @@ export async function readVitalSigns(
     schema: names.schema,
     isUnconfigured: signs.isUnconfigured ?? unconfigured.includes(signs.destination),
     refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
+    holder: signs.holder && JSON.parse(signs.holder),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
     hasScheduledOrphans: signs.isUnconfigured === true && scheduled.includes(signs.destination),
     dueMs: longerOf(signs.dueMs, overdue.get(signs.destination)),

@@ -6,8 +6,8 @@ import { IS_READY, IS_UNORDERED } from '../../core/dispatch/store/delivery-expre
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries, recordOperation } from '../audit/record-operation.js';
+import { countFollowers, IS_IN_FLIGHT, isHolder, isRetrying, queueState } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
-import { queueState } from './expressions.sql.js';
 
 export const COUNT_RETRYING = filterParameters(RETRY_FILTER, {});
 export const RETRY_NOW = filterParameters(RETRY_FILTER, { ...AUDIT_TYPES, spacingMs: 'float8' });
@@ -23,7 +23,7 @@ export const DISCARD_PENDING = filterParameters(PENDING_FILTER, {
 export function groupFailuresSql(names: OutboxNames): string {
   return `with errors as materialized (
   select d.status, d.destination, d.endpoint, d.last_error, ${patternOf('d.last_error')} as pattern,
-    count(*), min(d.created_at) as oldest
+    count(*), min(d.created_at) as oldest, sum(case when ${isHolder(names)} then ${countFollowers(names)} end) as followers
   from ${names.delivery} d
   where ($1::text is null or d.destination = $1) and ($3::text is null or d.endpoint = $3)
     and (d.status = ${DEAD} or ${isRetrying(names)})
@@ -31,15 +31,16 @@ export function groupFailuresSql(names: OutboxNames): string {
 )
 select case status when ${DEAD} then 'dead' else 'retrying' end as state, destination, endpoint,
   ${causeOf('pattern')} as cause, pattern,
-  coalesce(min(last_error), '') as example, sum(count)::int as count, min(oldest) as oldest
+  coalesce(min(last_error), '') as example, sum(count)::int as count, min(oldest) as oldest,
+  nullif(sum(followers), 0)::int as followers
 from errors group by status, destination, endpoint, pattern
 order by sum(count) desc, min(oldest), destination, endpoint, pattern limit $2`;
 }
 
 /** One row: the `UngroupedFailures` for endpoint $1, or null for all. Reads the whole queue and locks nothing. */
 export function countUngroupedFailuresSql(names: OutboxNames): string {
-  return `select count(*) filter (where not ${IS_FREE})::int as in_flight,
-  count(*) filter (where ${IS_FREE} and d.is_postponed)::int as postponed
+  return `select count(*) filter (where d.lease_until is not null)::int as in_flight,
+  count(*) filter (where d.lease_until is null and d.is_postponed)::int as postponed
 from ${names.delivery} d
 where d.status = ${PENDING} and d.last_error is not null and ($1::text is null or d.endpoint = $1)`;
 }
@@ -59,7 +60,7 @@ export function retryNowSql(names: OutboxNames): string {
   const firstDue = (kind: string): string => `(select d.available_at from ${names.delivery} d
     where d.destination = s.destination and ${kind} order by d.available_at, d.id limit 1)`;
   const isPaced = `${RETRY_NOW.placeholders.spacingMs} > 0`;
-  const isPostponed = `d.status = ${PENDING} and d.is_postponed and ${IS_FREE}`;
+  const isPostponed = `d.status = ${PENDING} and d.is_postponed and not ${IS_IN_FLIGHT}`;
   const front = `case when ${RETRY_NOW.placeholders.eventId} is not null
     then least(${firstDue(IS_UNORDERED)}, ${firstDue(IS_READY)}) - interval '1 microsecond' end`;
   return `with ${operationId(names)}, selected as materialized (
@@ -92,12 +93,6 @@ function retrying(names: OutboxNames, orElse = 'false'): string {
   return `from ${names.delivery} d where (${isRetrying(names)} or ${orElse}) and ${selected}`;
 }
 
-function isRetrying(names: OutboxNames): string {
-  return `d.status = ${PENDING} and d.last_error is not null and ${queueState(names)} = 'retrying'`;
-}
-
-const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
-
 /** Counts deliveries with no endpoint label. Any may match, but only a dispatcher can call the `url` function. */
 const UNLABELED = `(select count(*) from candidates
     where not is_match and destination in (select destination from matching))::int as unlabeled`;
@@ -123,7 +118,7 @@ export function discardPendingSql(names: OutboxNames): string {
   select id from matching where is_free and (${p.confirmedIds} is null or id = any (${p.confirmedIds})) order by id limit ${p.limit}
 ), locked as materialized (
   select d.id from ${names.delivery} d
-  where d.id = any (array(select id from chosen)) and d.status = ${PENDING} and ${IS_FREE}
+  where d.id = any (array(select id from chosen)) and d.status = ${PENDING} and not ${IS_IN_FLIGHT}
   for update skip locked
 ), changed as (
   delete from ${names.delivery} where id = any (array(select id from locked))
@@ -148,7 +143,7 @@ function matching(names: OutboxNames): string {
     causationId: `e.headers ->> 'causation-id' = ${p.causationId}`,
   });
   return `candidates as materialized (
-  select d.id, d.destination, ${IS_FREE} as is_free, ${p.endpoint} is null or d.endpoint is not null as is_match
+  select d.id, d.destination, not ${IS_IN_FLIGHT} as is_free, ${p.endpoint} is null or d.endpoint is not null as is_match
   from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
   where d.status = ${PENDING} and not d.is_erased and ${selected}
 ), matching as (select * from candidates where is_match)`;

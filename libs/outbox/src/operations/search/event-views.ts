@@ -163,6 +163,8 @@ export interface FailureGroup extends FailureCause {
   readonly destination: string;
   /** The label of its endpoint, for a destination with a `url` function. */
   readonly endpoint?: string;
+  /** How many later events of their aggregates wait behind them. Absent if none does. */
+  readonly followers?: number;
 }
 
 /** Selects retrying deliveries. All given conditions must hold. */

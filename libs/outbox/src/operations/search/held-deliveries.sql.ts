@@ -2,8 +2,8 @@ import { PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { queueState } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
-import { queueState } from './expressions.sql.js';
 
 /** Why a destination does not get due deliveries. `breaker` includes the circuit breakers of its endpoints and hosts. */
 export interface Hold {

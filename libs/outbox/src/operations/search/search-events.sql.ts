@@ -11,8 +11,9 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
 import { allDestinations, isArchivedDelivery, wasBackfilled } from '../backfill/backfill-records.sql.js';
+import { IS_IN_FLIGHT, queueState } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
-import { headerKey, queueState } from './expressions.sql.js';
+import { headerKey } from './expressions.sql.js';
 
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';
@@ -143,7 +144,7 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
         and (${p.endpoint} is null or d.endpoint = ${p.endpoint})
-        and (${p.state} is null or ${queueState(names)} = ${p.state} or ${p.includeInFlight} and d.lease_until > now())
+        and (${p.state} is null or ${queueState(names)} = ${p.state} or ${p.includeInFlight} and ${IS_IN_FLIGHT})
         and ${hasCause(p.cause)}`)}`,
     parked: `${logged} where ${p.state} = 'parked'`,
     scheduled: `${unlogged}, e.due_at, null::json as cancellation from ${names.scheduled} e
@@ -183,7 +184,7 @@ function state(names: OutboxNames): string {
 }
 
 function delivery(names: OutboxNames): string {
-  const isIdle = `d.status = ${PENDING} and (d.lease_until is null or d.lease_until <= now())`;
+  const isIdle = `d.status = ${PENDING} and not ${IS_IN_FLIGHT}`;
   return `json_build_object('destination', t.destination, 'id', d.id::text, 'endpoint', d.endpoint,
     'state', case when e.due_at is not null then 'scheduled' when e.cancellation is not null then 'canceled' else ${state(names)} end,
     'attempts', coalesce(d.attempts, a.attempts), 'error', case when d.status <> ${DONE} then d.last_error end,

@@ -7,7 +7,7 @@ import { monotonicMs } from '../../support/timing.js';
 import type { CallFailure } from '../retry/retry-rule.js';
 import type { Claim, ClaimedDelivery, Rescheduled, WaitingRetries } from '../store/delivery-store.js';
 import type { Receiver } from '../store/receiver-store.js';
-import { type Holder, heldBackAdvice } from './held-back.js';
+import { heldBackAdvice } from './held-back.js';
 
 /** Later attempts share a throttle, which bounds the lines of a schedule with many quick attempts. */
 const SEPARATELY_LOGGED_ATTEMPTS = 12;
@@ -92,11 +92,23 @@ export class DispatchLog {
     this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error, ...aggregateOf(envelope) }));
   }
 
-  holdsBack(holder: Holder, eventId: string | undefined, envelope?: ClaimedDelivery['envelope']): void {
-    const admitted = this.holders.admit(holder);
+  /** Each kind of holder has its own throttle, so that routine deferrals do not hide a dead letter. */
+  holdsBack(
+    kind: 'dead' | 'retried',
+    eventId: string | undefined,
+    error: string,
+    envelope?: ClaimedDelivery['envelope'],
+  ): void {
+    const admitted = this.holders.admit(kind);
     if (admitted === undefined) return;
-    const line = logLine('aggregate blocked', { ...this.where(), eventId, ...aggregateOf(envelope), ...admitted });
-    this.logger.warn(`${line}: ${heldBackAdvice(holder, this.destination, this.quotedSchema)}.`);
+    const line = logLine('aggregate blocked', {
+      ...this.where(),
+      eventId,
+      ...aggregateOf(envelope),
+      error,
+      ...admitted,
+    });
+    this.logger.warn(`${line}. ${heldBackAdvice(this.destination, this.quotedSchema)}.`);
   }
 
   unreachable(error: string, pauseMs: number): void {

@@ -1,11 +1,10 @@
 import { suggestedCommand } from '../../support/log-text.js';
 
-/** Why the first event of an aggregate holds back the later ones for longer than a retry. */
-export type Holder = 'dead letter' | 'deferred event';
+/** By default, a destination lags once an event has waited this long. */
+export const LAGGING_AFTER_MS = 300_000;
 
-/** Says that later events wait, and names the ways out. The log, the health check and the CLI share it. */
-export function heldBackAdvice(holder: Holder, destination: string, quotedSchema?: string): string {
+/** What to do about an event that holds back later ones. The log, the health check and the CLI share it. */
+export function heldBackAdvice(destination: string, quotedSchema?: string): string {
   const list = suggestedCommand(['keys', 'blocked', '--destination', destination], quotedSchema);
-  const ways = holder === 'dead letter' ? 'redrive or discard it' : 'retry or discard it';
-  return `a ${holder} holds back the later events of its aggregate: find it with \`${list}\`, and ${ways}, or release the aggregate. If events need not wait for each other, set "ordered: false" on the listener or destination`;
+  return `Fix the cause, or deploy the receiver if it does not know the event yet. A dead letter then needs a redrive, and the later events follow in order. To list such events, run \`${list}\``;
 }

@@ -3,6 +3,7 @@ import { isRejectedData } from '../../database/sql-state.js';
 import { DeliveryError } from '../../support/errors.js';
 import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
 import { type Chain, type HeldClaim, keysOf } from '../claim/held-claim.js';
+import { LAGGING_AFTER_MS } from '../diagnostics/held-back.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';
 import type { RunParts } from '../run-parts.js';
@@ -24,6 +25,7 @@ const LINGER_MS = 10;
 const LONG_LINGER_MS = 100;
 const RETRY_BASE_MS = 50;
 const RETRY_CAP_MS = 2000;
+const REAPED = 'the lease of the last attempt expired without an outcome';
 
 export const NO_OUTCOMES = { writeAt: Number.POSITIVE_INFINITY, endsChain: false, isMidChain: true } as const;
 
@@ -282,17 +284,25 @@ function logRetries(
   }
 }
 
-/** A deferral is normal, and is logged only if the claim had a later event of its aggregate. */
+/**
+ * A dead letter is logged as a holder at once, and any other event only if the claim had a later one of its aggregate. A failure
+ * must also have lasted long enough for its destination to lag, because most end with the next attempt.
+ */
 function logHolders({ log }: DispatchParts, { results, outcomes }: Group): void {
-  const blocking = new Set(outcomes.dead.flatMap(({ id, blocksKey }) => (blocksKey ? id : [])));
+  if (outcomes.dead.length + outcomes.released.length === 0) return;
+  const blocking = new Map(outcomes.dead.flatMap(({ id, blocksKey, error }) => (blocksKey ? [[id, error]] : [])));
+  const retried = new Map(
+    outcomes.rescheduled.flatMap(({ id, isPostponed, error }) => (isPostponed ? [] : [[id, error]])),
+  );
   const released = new Set(outcomes.released);
   const waiting = new Set(results.flatMap(({ delivery }) => (released.has(delivery.id) ? delivery.orderingKey : [])));
   for (const { delivery, outcome } of results) {
-    const { id, orderingKey, envelope } = delivery;
-    if (orderingKey === undefined) continue;
-    if (blocking.has(id)) log.holdsBack('dead letter', envelope?.id ?? delivery.eventId, envelope);
-    else if (outcome.kind === 'defer' && waiting.has(orderingKey))
-      log.holdsBack('deferred event', envelope?.id, envelope);
+    const { id, orderingKey, envelope, ageMs } = delivery;
+    const error = blocking.get(id) ?? retried.get(id);
+    if (orderingKey === undefined || error === undefined) continue;
+    if (blocking.has(id)) log.holdsBack('dead', envelope?.id ?? delivery.eventId, error, envelope);
+    else if (waiting.has(orderingKey) && (outcome.kind === 'defer' || ageMs >= LAGGING_AFTER_MS))
+      log.holdsBack('retried', envelope?.id, error, envelope);
   }
 }
 
@@ -356,7 +366,7 @@ export async function reportReaped(
   { destination, reaped }: Claim,
 ): Promise<DispatchSummary> {
   for (const { eventId, attempts } of reaped) {
-    const error = new DeliveryError('the lease of the last attempt expired without an outcome');
+    const error = new DeliveryError(REAPED);
     log.dead(eventId, attempts, error.message);
     hooks?.onDeadLettered?.({ destination, eventId, envelope: undefined, attempt: attempts, error });
   }
@@ -366,7 +376,7 @@ export async function reportReaped(
   if (keys.length > 0)
     await log.withAvailability('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
   const ordered = reaped.filter(({ orderingKey }) => orderingKey !== undefined);
-  for (const one of ordered) if (onDead(one) === 'block') log.holdsBack('dead letter', one.eventId);
+  for (const one of ordered) if (onDead(one) === 'block') log.holdsBack('dead', one.eventId, REAPED);
   const skipped = ordered.filter((one) => onDead(one) === 'skip');
   if (skipped.length > 0) {
     // If this write fails, the aggregates stay blocked, which is safe, and an operator can release them.

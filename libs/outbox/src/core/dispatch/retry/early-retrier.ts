@@ -16,6 +16,7 @@ type Progress = Pick<EarlyRetries, 'afterId' | 'attemptTimesMs' | 'dueAtMs'> & {
  * An event gets at most one attempt ahead of the schedule. If the process stops, the rest wait for their backoff.
  *
  * Recovery: a receiver has accepted an event after an outage. Its retries become due quickly, for all processes.
+ *           After a shorter run of failures, only those with a short delay do.
  * Startup:  this process may have the fix for a listener. Processes with the old code may still run, and would waste the
  *           attempt, so a pass makes only as many retries due as the claim after it takes.
  */
@@ -39,6 +40,14 @@ export class EarlyRetrier {
     // The first success after a startup looks like a recovery, but only this process may have recovered.
     if (!hasDefaultSchedule(this.parts.destination) || this.unfinished.get(receiver)?.occasion === 'startup') return;
     const attemptTimesMs = DEFAULT_ATTEMPT_TIMES_MS;
+    this.unfinished.set(receiver, { occasion: 'recovery', afterId: '0', attemptTimesMs, dueAtMs: atMs });
+  }
+
+  /** Like `noteRecovery`, after a run of failures that may have been the fault of its events. */
+  noteShortRecovery(receiver: string, atMs: number | undefined): void {
+    const { destination } = this.parts;
+    if (!hasDefaultSchedule(destination) || this.unfinished.has(receiver)) return;
+    const attemptTimesMs = earlyAttemptTimes(destination.maxAttempts);
     this.unfinished.set(receiver, { occasion: 'recovery', afterId: '0', attemptTimesMs, dueAtMs: atMs });
   }
 
@@ -83,7 +92,11 @@ export class EarlyRetrier {
     const { destination } = this.parts;
     if (!isListener(destination) || !hasDefaultSchedule(destination)) return [];
     if (destination.maxAttempts > DEFAULT_ATTEMPT_TIMES_MS.length) return DEFAULT_ATTEMPT_TIMES_MS;
-    // A startup is no evidence of a fix, so a shortened schedule keeps its long delays and its last one.
-    return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.min(SHORT_DELAYS, Math.max(0, destination.maxAttempts - 2)));
+    return earlyAttemptTimes(destination.maxAttempts);
   }
+}
+
+/** Without evidence of a fix, a schedule keeps its long delays and its last one. */
+function earlyAttemptTimes(maxAttempts: number): readonly number[] {
+  return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.min(SHORT_DELAYS, Math.max(0, maxAttempts - 2)));
 }

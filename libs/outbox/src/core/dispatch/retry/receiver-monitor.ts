@@ -10,6 +10,8 @@ import type { Breakers } from './breakers.js';
 import { type CallFailure, decideRetry, failureOf, type RetryDecision } from './retry-rule.js';
 
 const MOST_SINGLED_OUT = 10_000;
+/** After a shorter run of failures, retries are due soon anyway. This also limits how often a recovery reads the retries. */
+const SHORTEST_RUN_MS = 10_000;
 const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
 
 export interface Call {
@@ -46,7 +48,7 @@ interface NotedFailures {
  * Open:    its circuit breaker is open, because failures that spend no attempt have no backoff to limit them. It gets one
  *          probe at a time. A probe that gets any other response leads back to Failing.
  *
- * Only a delivery leads to Healthy. After an outage, it also makes the waiting retries due.
+ * Only a delivery leads to Healthy. It also brings the waiting retries forward (EarlyRetrier).
  */
 export class ReceiverMonitor {
   /** This process has recorded a failure of the destination since it last recorded a delivery. */
@@ -100,6 +102,7 @@ export class ReceiverMonitor {
       .catch(() => undefined);
     const { failedCount, failingMs } = streak ?? UNKNOWN_STREAK;
     if (failedCount >= FAILURES_IN_A_ROW && failingMs >= SHORTEST_OUTAGE_MS) this.planner.noteRecovery(key, atMs);
+    else if (failingMs >= SHORTEST_RUN_MS) this.planner.earlyRetrier.noteShortRecovery(key, atMs);
     return streak;
   }
 

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../transport/transport.js';
 
-/** Only the end of an outage this long counts as a recovery. After a shorter one, retries are due soon anyway. */
+/** A receiver that keeps failing for this long has an outage, whose end can shorten any default delay. */
 export const SHORTEST_OUTAGE_MS = 60_000;
 
 /** What can be down: a destination, or one of its endpoints or hosts. */
