@@ -32,16 +32,18 @@ export function isHolder(names: OutboxNames): string {
   return `(d.holds_key and (d.status = ${DEAD} or (${HAS_FAILED} and not ${isFollower(names)})))`;
 }
 
-/** An expression: how many deliveries wait behind the holder `d`. Those behind a further dead letter belong to that one. */
+/** A condition: the delivery is a holder, and events wait behind it. Most holders have none, so that is looked up first. */
+export function holdsBack(names: OutboxNames): string {
+  const isNextPending = `(select k.status ${later(names)} order by k.ordering_key, k.id limit 1) = ${PENDING}`;
+  return `case when d.holds_key and ${isNextPending} then ${isHolder(names)} else false end`;
+}
+
+/** An expression: how many deliveries `d` holds back. Those behind a further dead letter count for that one. */
 export function countFollowers(names: OutboxNames): string {
   const nextDead = `(select min(n.id) from ${names.delivery} n where n.holds_key and n.destination = d.destination
       and n.lane = d.lane and n.ordering_key = d.ordering_key and n.id > d.id and n.status = ${DEAD})`;
-  return `case when ${hasFollowers(names)} then (select count(*) ${later(names)} and k.id < coalesce(${nextDead}, ${LARGEST_ID}))::int else 0 end`;
-}
-
-/** A condition: `countFollowers` is not 0. It costs one lookup in `…_key`. */
-export function hasFollowers(names: OutboxNames): string {
-  return `((select k.status ${later(names)} order by k.ordering_key, k.id limit 1) = ${PENDING}) is true`;
+  return `case when ${holdsBack(names)}
+    then (select count(*) ${later(names)} and k.id < coalesce(${nextDead}, ${LARGEST_ID}))::int else 0 end`;
 }
 
 const LARGEST_ID = '9223372036854775807';

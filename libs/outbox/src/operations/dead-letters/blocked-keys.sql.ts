@@ -4,7 +4,7 @@ import { IS_DEFERRED, ofAggregate } from '../../core/dispatch/store/delivery-exp
 import { UNORDER } from '../../core/dispatch/store/waiting-deliveries.sql.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
-import { countFollowers, hasFollowers, isHolder } from '../delivery-state.sql.js';
+import { countFollowers, holdsBack, isHolder } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
@@ -31,7 +31,7 @@ export function listBlockedKeysSql(names: OutboxNames): string {
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${selected(names)}
   and (${p.status} is null or d.status = ${p.status}) and (${p.isReleasable} is not true or ${IS_RELEASABLE})
-  and (${p.needsFollowers} is not true or ${hasFollowers(names)})
+  and (${p.needsFollowers} is not true or ${holdsBack(names)})
   and (${p.after} is null or d.id > ${p.after})
 order by d.id limit ${p.limit}`;
 }

@@ -5,7 +5,7 @@ import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { isBeyondRecords } from '../dedupe-window.sql.js';
-import { countFollowers, isHolder } from '../delivery-state.sql.js';
+import { countFollowers } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 const CHANGE_TYPES = { ...AUDIT_TYPES, limit: 'bigint', confirmedIds: 'bigint[]' };
@@ -83,7 +83,7 @@ where ${SELECTED}`;
 /** Dead letter $1 with its event and history. Locks nothing; zero rows mean that it does not exist. */
 export function showDeadLetterSql(names: OutboxNames): string {
   return `select ${COLUMNS}, d.history, d.redrives,
-  case when ${isHolder(names)} then ${countFollowers(names)} else 0 end as followers,
+  ${countFollowers(names)} as followers,
   e.created_at as emitted_at, e.version, e.sequence::text, e.headers, e.payload::text as payload
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where d.id = $1 and d.status = ${DEAD}`;

@@ -11,7 +11,7 @@ import {
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_READY } from '../../core/dispatch/store/delivery-expressions.sql.js';
-import { hasFollowers, IS_IN_FLIGHT, isHolder, isRetrying } from '../delivery-state.sql.js';
+import { holdsBack, IS_IN_FLIGHT, isRetrying } from '../delivery-state.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
@@ -168,7 +168,7 @@ function holder(names: OutboxNames): string {
   return `(select json_build_object('eventId', d.event_id, 'error', d.last_error)::text
     from (select h.* from ${names.delivery} h
       where h.destination = n.destination and h.holds_key order by h.lane, h.ordering_key limit ${MOST_DEAD_COUNTED}) d
-    where ${isHolder(names)} and ${hasFollowers(names)} limit 1)`;
+    where ${holdsBack(names)} limit 1)`;
 }
 
 /** For each of the destinations $1, whether events wait because of the sender's own fault. Locks nothing. */

@@ -6,7 +6,7 @@ import { IS_READY, IS_UNORDERED } from '../../core/dispatch/store/delivery-expre
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries, recordOperation } from '../audit/record-operation.js';
-import { countFollowers, IS_IN_FLIGHT, isHolder, isRetrying, queueState } from '../delivery-state.sql.js';
+import { countFollowers, IS_IN_FLIGHT, isRetrying, queueState } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const COUNT_RETRYING = filterParameters(RETRY_FILTER, {});
@@ -23,7 +23,7 @@ export const DISCARD_PENDING = filterParameters(PENDING_FILTER, {
 export function groupFailuresSql(names: OutboxNames): string {
   return `with errors as materialized (
   select d.status, d.destination, d.endpoint, d.last_error, ${patternOf('d.last_error')} as pattern,
-    count(*), min(d.created_at) as oldest, sum(case when ${isHolder(names)} then ${countFollowers(names)} end) as followers
+    count(*), min(d.created_at) as oldest, sum(${countFollowers(names)}) as followers
   from ${names.delivery} d
   where ($1::text is null or d.destination = $1) and ($3::text is null or d.endpoint = $3)
     and (d.status = ${DEAD} or ${isRetrying(names)})
