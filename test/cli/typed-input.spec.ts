@@ -17,8 +17,7 @@ describe.each([
   ],
 ])('%s', (_, time, count) => {
   it.each([
-    '2026-01-31T14:05',
-    '2026-01-31 14:05',
+    '2026-01-31T14:05Z',
     '2026-01-31 14:05:00Z',
     ' 2026-01-31t14:05:00.000z\r\n',
     '2026-01-31 14:05 UTC',
@@ -27,6 +26,11 @@ describe.each([
     '2026-01-31 19:35:00+05:30',
     '2026-01-31 09:05 -0500',
   ])('reads the time %j', (text) => expect(time(text)).toEqual(new Date('2026-01-31T14:05:00Z')));
+
+  it.each(['2026-01-31T14:05', '2026-01-31 14:05', '2026-01-31 14:05:00.000', '2026-01-31 00:00'])(
+    'rejects %j, which has no zone',
+    (text) => expect(() => time(text)).toThrow('needs a zone'),
+  );
 
   it.each(['2026-02-02', '2026-02-01T24:00:00Z'])('reads %j as midnight', (text) =>
     expect(time(text)).toEqual(new Date('2026-02-02T00:00:00Z')),

@@ -13,7 +13,7 @@ interface Condition {
   readonly flag?: readonly [syntax: string, help: string];
 }
 
-const TIME_EXAMPLES = 'such as "2026-01-31 10:00" (UTC) or "2h ago"';
+const TIME_EXAMPLES = 'such as "2026-01-31 10:00+01:00" or "2h ago"';
 
 const TABLE = {
   ids: { type: 'rowIds', column: 'd.id' },

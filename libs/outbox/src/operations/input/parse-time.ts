@@ -3,9 +3,9 @@ import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { InvalidInput } from './typed-text.js';
 
 /** A date, then optionally a time of day and a zone. psql prints an offset without its minutes. */
-const TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|UTC|([+-]\d\d)(?::?(\d\d))?)?)?$/i;
+const TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|([+-]\d\d)(?::?(\d\d))?)?)?$/i;
 const EXPECTED_TIME =
-  'must be a time such as 2026-01-31, "2026-01-31 14:00" (UTC), "2026-01-31 14:00+01:00" or "2h ago". Put the year first, use the 24-hour clock, and give a zone as an offset.';
+  'must be a time such as 2026-01-31 (midnight in UTC), "2026-01-31 14:00Z", "2026-01-31 14:00+01:00" or "2h ago". Put the year first, use the 24-hour clock, and give a zone as an offset.';
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^ms$/, 1],
@@ -23,18 +23,23 @@ const EXPECTED_DURATION =
   'must be a number with a unit (ms, s, m, h, d or w), such as 90s, 1.5h, 1h30m or "30 days", with at most two decimals after a dot.';
 
 /**
- * Reads an absolute or relative time; without a zone it is UTC. `new Date(text)` is no substitute: it reads February 30
- * as March 2, guesses the order of day and month, and uses the machine's zone.
+ * Reads an absolute or relative time. A time of day needs a zone, and a date alone is midnight in UTC. `new Date(text)` is no
+ * substitute: it reads February 30 as March 2, guesses the order of day and month, and uses the machine's zone.
  *
  * @throws InvalidInput
  */
 export function parseTime(given: string): Date {
   const text = given.trim();
   if (text.endsWith(' ago')) return new Date(wallClockMs() - parseDuration(text.slice(0, -' ago'.length)));
-  const [, date, clock = '00:00', offsetHours = '+00', offsetMinutes = '00'] = TIME.exec(text) ?? [];
+  const [, date, clock, zone, offsetHours = '+00', offsetMinutes = '00'] = TIME.exec(text) ?? [];
   if (date === undefined) throw new InvalidInput(EXPECTED_TIME);
-  const time = parseTimestamp(`${date}T${clock}${offsetHours}:${offsetMinutes}`);
+  const time = parseTimestamp(`${date}T${clock ?? '00:00'}${offsetHours}:${offsetMinutes}`);
   if (time === undefined) throw new InvalidInput('has a date, a time of day or an offset that does not exist.');
+  if (clock !== undefined && zone === undefined) {
+    throw new InvalidInput(
+      `needs a zone. Add your offset from UTC, as in "${date} ${clock}-05:00", or write "${date} ${clock}Z" for UTC.`,
+    );
+  }
   return time;
 }
 
