@@ -23,7 +23,8 @@ async function startHeld() {
   const dataSource = JSON.stringify({ type: 'postgres', url: stock.database.url });
   await writeFile(join(cwd, 'outbox.config.mjs'), `export default { dataSource: ${dataSource}, app: startStock };`);
   const cli = (line: string) => outboxHere(line.split(' '), { env: { DATABASE_URL: stock.database.url } });
-  const withApp = (line: string) => outboxHere(line.split(' '), { cwd });
+  const withApp = (line: string, whileAsking?: () => Promise<unknown>) =>
+    outboxHere(line.split(' '), { cwd, ...(whileAsking && { answers: true, whileAsking }) });
   return { ...stock, holder, second, third, start: app, cli, withApp };
 }
 
@@ -45,6 +46,35 @@ describe.skipIf(redis.mayLack)('an aggregate that a parked message holds', () =>
       [second, third].map((id) => ({ id, heldBy: holder, aggregateId: 'A' })),
     );
     expect((await cli('inbox parked --blocked-by first')).code).toBe(2);
+  });
+
+  it('has messages that the dry run of a redrive names as left out, without starting the application', async () => {
+    const { withApp, start, broken, holder, second } = await startHeld();
+    const preview = async (line: string) => JSON.parse((await withApp(`inbox redrive ${line} --dry-run --json`)).out);
+    expect(await preview(`${second}`)).toMatchObject({ selected: 0, leftOut: [second] });
+    expect(await preview(`${holder} ${second}`)).toEqual({ dryRun: true, selected: 2, followers: 1 });
+    expect(start).not.toHaveBeenCalled();
+
+    await withApp(`inbox release ${holder} ${CONFIRMED}`);
+    broken.clear();
+    expect((await withApp('inbox redrive --all --dry-run')).out).toContain(
+      `Process 0 parked messages now. Left out: 1 message (${holder}) that later events may have passed`,
+    );
+    expect(JSON.parse((await withApp(`inbox redrive --all --json ${CONFIRMED}`)).out).leftOut).toEqual([holder]);
+    expect(await preview('--all --allow-out-of-order')).toEqual({ dryRun: true, selected: 1, followers: 0 });
+  });
+
+  it('keeps a message that the prompt has named as left out, although its turn has come since', async () => {
+    const { withApp, cli, applied, holder, second } = await startHeld();
+    await withApp(`inbox redrive ${second}`, () => cli(`inbox discard ${holder} ${CONFIRMED}`));
+    expect(applied).toEqual([]);
+  });
+
+  it('has its waiting messages listed in pages', async () => {
+    const { cli, holder, second, third } = await startHeld();
+    const list = `inbox parked --blocked-by ${holder} --limit 1`;
+    expect((await cli(list)).out).toContain(`add --after ${second}`);
+    expect(JSON.parse((await cli(`${list} --after ${second} --json`)).out).parked).toMatchObject([{ id: third }]);
   });
 
   it('has followers that the event search shows as waiting', async () => {

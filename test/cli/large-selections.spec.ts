@@ -31,8 +31,8 @@ it('redrive() processes 100 messages in order, unless it has a limit or ids', as
 
 it('the dashboard selects a whole group of parked messages', async () => {
   await park(1001);
-  const { ids, laterIds } = Object(await (await app.post('inbox/preview', { consumer: 'stock' })).json());
-  expect([ids.length, laterIds?.length]).toEqual([1000, 1]);
+  const { batches } = Object(await (await app.post('inbox/preview', { consumer: 'stock' })).json());
+  expect(batches).toMatchObject([{ length: 1000 }, { length: 1 }]);
 });
 
 it('a search pages through a long queue without gaps, newest first', async () => {

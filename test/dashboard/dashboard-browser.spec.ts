@@ -198,7 +198,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       expect(await operations()).toMatchObject([{ action: 'discard', reason: 'ordered by a test', affected: 2 }]);
     });
 
-    it('opens a dead letter with its attempts, and redrives it with a rate limit and out of order', async () => {
+    it('opens a dead letter with its attempts, and redrives it with a rate limit', async () => {
       await emitDead(noted(randomUUID()), noted(randomUUID()));
       await change(`set history = '[{"at":"2030-01-31T12:00:00Z","attempt":3,"error":"HTTP 500"}]'`);
       const page = await open({ section: 'dead-letters' });
@@ -210,12 +210,9 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await page.getByRole('button', { name: 'Redrive …' }).click();
       await page.getByRole('dialog').getByText('1 dead letter').waitFor();
       await page.getByRole('dialog').getByLabel('Rate').selectOption('10 per second');
-      await page.getByRole('dialog').getByLabel('Allow out of order').check();
       await confirm(page, 'Redrive');
       expect(await states()).toEqual(['waiting', 'dead']);
-      expect(await operations()).toMatchObject([
-        { action: 'redrive', details: { spacingMs: 100, allowOutOfOrder: true }, affected: 1 },
-      ]);
+      expect(await operations()).toMatchObject([{ action: 'redrive', details: { spacingMs: 100 }, affected: 1 }]);
     });
 
     it('releases a blocked aggregate', async () => {
@@ -244,14 +241,11 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await page.getByRole('button', { name: 'Replay 2 events' }).click();
       expect(await operations()).toEqual([]);
       await page.getByRole('dialog').getByText('2 events').waitFor();
-      await page.getByRole('dialog').getByLabel('Allow out of order').check();
       await confirm(page, 'Replay');
       await page.getByText('Replay done: 2 of 2 queued').waitFor();
       await app.dispatcher.drain();
       expect(app.shipping.accepted.map(({ envelope }) => envelope.id).sort()).toEqual([...ids].sort());
-      expect(await operations()).toMatchObject([
-        { action: 'replay', by: 'anna', affected: 2, details: { allowOutOfOrder: true } },
-      ]);
+      expect(await operations()).toMatchObject([{ action: 'replay', by: 'anna', affected: 2 }]);
     });
 
     it('sees each manual change with its operator and reason', async () => {

@@ -41,12 +41,17 @@ describe.skipIf(mayLackChromium || redis.mayLack)('an aggregate that a parked me
 
     stock.broken.clear();
     await press(`Redrive parked message ${holder}`);
-    await confirm(page, 'Redrive');
-    await page.getByText('was left out, because later events of its aggregate may have been applied').waitFor();
+    await page.getByText('will be left out, because later events of its aggregate may have been applied').waitFor();
+    const redrive = page.getByRole('dialog').getByRole('button', { name: 'Redrive' });
+    expect(await redrive.isDisabled()).toBe(true);
+    await page.getByLabel('Allow out of order').check();
+    await page.getByText('will be processed by "stock" now').waitFor();
+    await press('Cancel');
 
     await page.getByRole('link', { name: 'Failures' }).click();
     await press('Redrive');
     await page.getByText('2 waiting messages will then be processed').waitFor();
+    await page.getByText('"stock" processes 1 message now').waitFor();
     await confirm(page, 'Redrive');
     await page
       .getByText('1 processed, 0 failed again. Waiting messages: 2 processed, 0 failed, 0 still waiting. 1 left out')

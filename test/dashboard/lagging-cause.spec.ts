@@ -17,7 +17,8 @@ it('the overview names the dead letter that makes a destination lag, until it bl
     expect(destinations).toMatchObject([{ status: 'lagging' }]);
     return because(destinations[0]);
   };
-  expect(await explain()).toContain(`Dead letter ${head} blocks 2 later events of order b.`);
+  const [letter] = await app.database.query('select id from outbox_delivery where event_id = $1', [head]);
+  expect(await explain()).toContain(`Dead letter ${letter?.id} blocks 2 later events of order b.`);
 
   await app.database.query("update outbox_delivery set holds_key = false, available_at = now() + interval '1 hour'");
   expect(await explain()).toContain('waiting for a retry');

@@ -51,7 +51,8 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
     await app.database.query("update outbox_delivery set created_at = now() - interval '1 hour'");
     await open(app);
     const text = await page.getByRole('table', { name: 'Destinations' }).textContent();
-    expect(text).toContain(`Dead letter ${head} blocks 2 later events of order a.`);
+    const [letter] = await app.database.query('select id from outbox_delivery where event_id = $1', [head]);
+    expect(text).toContain(`Dead letter ${letter?.id} blocks 2 later events of order a.`);
     expect(text).not.toContain('arrive faster');
   });
 

@@ -52,8 +52,8 @@ describe('a replay that matches several destinations', () => {
     expect(await ran()).toEqual(['mail']);
   });
 
-  it('still reaches all of them from code', async () => {
-    expect(await (await startShop()).replays.replay(ORDERS, byHand)).toBe(2);
+  it('is refused from code too', async () => {
+    await expect((await startShop()).replays.replay(ORDERS, byHand)).rejects.toThrow('one of: ledger, mail');
   });
 });
 

@@ -32,7 +32,8 @@ describe.each(['delete', 'keep', 'archive'] as const)('a replay with completion 
     const app = await startOrderApp({ outbox: { completion, destinations, routes } });
     await app.emit(changed('a', 1));
     await app.delivered();
-    expect(await app.module.get(ReplayService).replay({ aggregateType: 'order' }, byHand)).toBe(2);
+    for (const destination of ['memory', 'mail'])
+      expect(await app.module.get(ReplayService).replay({ destination }, byHand)).toBe(1);
     const ordered = await app.database.query('select destination from outbox_delivery where ordering_key is not null');
     expect(ordered).toEqual([{ destination: 'memory' }]);
   });

@@ -30,7 +30,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
 
   it('an operator can search by aggregate id, follow the link to the blocking event, and retry that event', async () => {
     await open('events?emittedAfter=2020-01-31T10:00:05Z');
-    await page.getByLabel('Aggregate id').fill(' A-1042 ');
+    await page.getByLabel('Aggregate id').fill('A-1042');
     await page.getByLabel('State').selectOption('Waiting');
     await page.getByRole('button', { name: 'Search' }).click();
     expect(decodeURIComponent(await page.evaluate('location.hash'))).toBe(

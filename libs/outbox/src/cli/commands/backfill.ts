@@ -1,5 +1,6 @@
 import { printable } from '../../core/support/log-text.js';
 import {
+  type BackfillFilter,
   type BackfillPreview,
   type BackfillResult,
   refuseWebhookDestination,
@@ -77,12 +78,15 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
     throw new UsageError('--type is missing: name the events to send. Nothing was changed.');
   const change = manualChangeOf(options);
   refuseWebhookDestination(destination);
-  const { backfills } = await session.outbox();
+  const { backfills, database } = await session.outbox();
   await requireKnownDestination(destination, session);
   const types = type ?? (await backfills.typesWaitingFor(String(replaces)));
   if (types.length === 0) throw new Failure(`no event waits for ${replaces}. Nothing was changed.`);
   const filter = { destination, types, emittedAfter, emittedBefore, replaces };
-  const preview = await backfills.preview(filter);
+  // Events that are emitted while the prompt is open have not been confirmed.
+  const end = options.yes || options.dryRun ? undefined : endAt(await database.clock(), filter);
+  const confirmed = { ...filter, emittedBefore: end ?? emittedBefore };
+  const preview = await backfills.preview(confirmed);
   const older = await backfills.countOlder(filter);
   const unaccepted = findUnacceptedTypes(session, destination, [...new Set(types)]);
   const discarded = preview.discarded === undefined ? undefined : await backfills.findDiscarded(filter);
@@ -108,7 +112,7 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
     // With --yes, the preview has not been shown.
     if (options.yes && older > 0) terminal.log(olderLeftOut(older));
     const progress = progressReporter(terminal, options);
-    const result = await backfills.backfill(filter, change, {
+    const result = await backfills.backfill(confirmed, change, {
       allowOutOfOrder,
       perSecond,
       signal: terminal.signal,
@@ -117,10 +121,23 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
     progress.end();
     const accountedFor = result.queued + result.outOfOrder + result.unsettled;
     warnAboutShortfall(terminal, preview.count - accountedFor);
+    const later = end === undefined ? 0 : (await backfills.preview({ ...filter, emittedAfter: end })).count;
+    if (later > 0) {
+      terminal.log(
+        `Warning: ${destination} still lacks ${pluralize(later, 'event')} from after the preview. Repeat the command.`,
+      );
+    }
     // After a resume, newer events would overtake those that are still missing.
-    if (result.unsettled === 0 && !terminal.signal.aborted) await explainHolds(call, { destination });
+    if (result.unsettled + later === 0 && !terminal.signal.aborted) await explainHolds(call, { destination });
     return report({ ...result, isStopped: terminal.signal.aborted }, preview);
   });
+}
+
+/** `now`, if it is within the filter's period. */
+function endAt(now: Date, { emittedAfter, emittedBefore }: BackfillFilter): Date | undefined {
+  const isWithin =
+    (emittedAfter === undefined || emittedAfter < now) && (emittedBefore === undefined || now < emittedBefore);
+  return isWithin ? now : undefined;
 }
 
 function describePreview(

@@ -8,19 +8,11 @@ import type {
 import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { parseId } from '../../operations/input/typed-text.js';
 import type { OvertakenEvent } from '../../operations/overtaken-events.js';
-import {
-  type Limit,
-  type OutOfOrder,
-  type Repeats,
-  wholeNumber,
-  withLimit,
-  withOutOfOrder,
-  withRate,
-  withRepeats,
-} from '../arguments.js';
+import { type OutOfOrder, type Repeats, wholeNumber, withOutOfOrder, withRate, withRepeats } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
+import { type PageOptions, readPage, withPages } from '../pages.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 import type { OutboxServices } from '../session.js';
 import { leftOutData, leftOutText } from '../shortfall.js';
@@ -32,7 +24,7 @@ interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
 
 export function addDeadLetters(cli: CommandContext): void {
   const group = cli.program.command('dead-letters').description('manage events that could not be delivered');
-  withLimit(withFilter(addCommand(cli, group, 'list', 'list them, oldest first', list), DEAD_LETTER_FILTER));
+  withPages(withFilter(addCommand(cli, group, 'list', 'list them, oldest first', list), DEAD_LETTER_FILTER));
   addCommand(cli, group, 'show <id>', 'show one with its attempts', show).option(
     '--payload',
     'include the headers and payload, which may be confidential',
@@ -47,13 +39,18 @@ export function addDeadLetters(cli: CommandContext): void {
   withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), DEAD_LETTER_FILTER);
 }
 
-async function list({ session, options }: Invocation<FilterOptions & Limit>): Promise<CommandResult> {
+async function list({ session, options }: Invocation<FilterOptions & PageOptions>): Promise<CommandResult> {
   const services = await session.outbox();
   const filter = filterOf(DEAD_LETTER_FILTER, options);
   await requireKnownDestination(filter.destination, session);
-  const letters = await services.deadLetters.list(filter, { limit: options.limit });
-  const total = letters.length < options.limit ? letters.length : await services.deadLetters.count(filter);
-  return { data: { total, deadLetters: letters }, text: deadLetterTable(letters, total) };
+  const { items, next, advice } = await readPage(
+    options,
+    ({ id }: DeadLetter) => id,
+    (page) => services.deadLetters.list(filter, page),
+  );
+  const total =
+    next === undefined && options.after === undefined ? items.length : await services.deadLetters.count(filter);
+  return { data: { total, deadLetters: items, next }, text: `${deadLetterTable(items, total)}${advice}` };
 }
 
 async function show({ session, options, args }: Invocation<{ readonly payload?: boolean }>): Promise<CommandResult> {
@@ -71,15 +68,17 @@ type Change = FilterOptions & RecordedChangeOptions & { readonly limit?: number;
 async function redrive(call: Invocation<Change & OutOfOrder & Repeats>): Promise<CommandResult> {
   const { options, terminal } = call;
   const change = manualChangeOf(options);
-  const { filter, confirmedIds, deadLetters } = await selectForChange(call);
+  const { filter, deadLetters } = await selectForChange(call);
   const { limit, perSecond, allowOutOfOrder, allowRepeats, dedupeWindow: dedupeWindowMs } = options;
   const repeats = await deadLetters.describeRepeats(filter, { allowRepeats, dedupeWindowMs });
   if (repeats !== undefined) {
     throw new Failure(`nothing was redriven. ${printable(repeats)} Discard them, or pass --allow-repeats.`);
   }
-  let overtaken: readonly OvertakenEvent[] = allowOutOfOrder ? [] : await deadLetters.findOvertaken(filter);
-  const chosen = Math.min(confirmedIds.length - overtaken.length, limit ?? Number.POSITIVE_INFINITY);
-  if (chosen <= 0) throw new Failure(`nothing was redriven.${leftOutText(overtaken)}`);
+  const plan = await deadLetters.planRedrive(filter, { allowOutOfOrder });
+  let { overtaken } = plan;
+  const confirmedIds = plan.ids.slice(0, limit);
+  const chosen = confirmedIds.length;
+  if (chosen === 0) throw new Failure(`nothing was redriven.${leftOutText(overtaken)}`);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
   const summary = `Redrive ${pluralize(chosen, 'dead letter')}${rate}.${leftOutText(overtaken)}`;
   return runConfirmed(
@@ -91,7 +90,6 @@ async function redrive(call: Invocation<Change & OutOfOrder & Repeats>): Promise
         overtaken = events;
       };
       const redriven = await deadLetters.redrive(filter, change, {
-        limit,
         perSecond,
         allowOutOfOrder,
         allowRepeats,

@@ -58,7 +58,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
     );
   }
   const application = { hasBackgroundRoutes: true, retention: outboxOptions?.retention };
-  const run = (checked: CheckedErasure): Promise<Erased> =>
+  const run = (checked: CheckedErasure, confirmed?: Erased): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
       let dropped: readonly string[] = [];
       const left = new Map<string, Aggregate>();
@@ -74,12 +74,14 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
       const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
       const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
-      return {
+      const erased = {
         outbox,
         inbox,
         ...(dropped.length > 0 && { waiting: countWaiting(dropped) }),
         ...(left.size > 0 && { left: [...left.values()] }),
       };
+      if (confirmed !== undefined) requireNoMore(erased, confirmed);
+      return erased;
     });
 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
@@ -88,9 +90,22 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const details = preview && formatErasure(preview, 'would erase');
   const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
   return runConfirmed(plan, options, terminal, async () => {
-    const erased = await run(request);
+    const erased = await run(request, preview);
     return { data: erased, text: formatErasure(erased, 'erased') };
   });
+}
+
+/** An erasure cannot leave some of an aggregate's data. @throws Failure, which rolls it back, if it exceeds its preview. */
+function requireNoMore(erased: Erased, confirmed: Erased): void {
+  const countsOf = ({ outbox, inbox }: Erased): number[] =>
+    [outbox?.events, outbox?.scheduled, outbox?.undelivered, inbox?.parked, inbox?.results, inbox?.stored].map(
+      (count) => count ?? 0,
+    );
+  const limits = countsOf(confirmed);
+  if (countsOf(erased).every((count, index) => count <= (limits[index] ?? 0))) return;
+  throw new Failure(
+    'the aggregate has more data than the preview showed. Repeat the command, or pass --yes to erase whatever it has. Nothing was changed.',
+  );
 }
 
 /** @throws Failure if the database has an outbox or an inbox in place of, or beside, one that the command would erase from. */

@@ -75,7 +75,8 @@ async function retry({
   const services = await session.outbox();
   await requireKnownDestination(filter.destination, session);
 
-  const selected = await services.events.countRetrying(filter);
+  const confirmedIds = await services.events.findRetrying(filter);
+  const selected = confirmedIds.length;
   const holds = await services.events.findHolds(filter);
   const probes = holds.some(({ reason }) => reason === 'breaker');
   for (const hold of holds) if (hold.reason !== 'breaker') terminal.log(describeHold(hold, options));
@@ -85,7 +86,7 @@ async function retry({
     );
   const summary = selected === 0 ? 'Probe the receiver now.' : `Retry ${pluralize(selected, 'event')} now.`;
   return runConfirmed({ summary, data: { selected } }, options, terminal, async () => {
-    const retried = await services.events.retryNow(filter, change);
+    const retried = await services.events.retryNow(filter, change, { confirmedIds });
     if (probes)
       terminal.log('A circuit breaker is open, so one event is sent first. The others follow unless it is refused.');
     return {

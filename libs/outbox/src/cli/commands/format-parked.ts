@@ -1,9 +1,10 @@
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
+import type { LeftOut } from '../../operations/parked-messages/left-out.js';
 import type { ListedMessage } from '../../operations/parked-messages/listed-messages.js';
 import type { RedriveCounts } from '../../operations/parked-messages/redrive-counts.js';
 import { MOST_NAMED } from '../blocked-by-parked.js';
 import { type ConnectionOptions, commandLine } from '../command-line.js';
-import { formatTime, table, unlessEmpty } from '../terminal.js';
+import { formatTime, pluralize, table, unlessEmpty } from '../terminal.js';
 
 export function parkedText(messages: readonly ListedMessage[], connection: ConnectionOptions): string {
   const shown = table(messages, [
@@ -45,6 +46,17 @@ export function followerLines({ followers }: RedriveCounts, connection: Connecti
   const { processed, failed, waiting } = followers;
   const counts = `Waiting messages: ${processed} processed, ${failed} failed, ${waiting} still waiting.`;
   return [failed === 0 ? counts : `${counts} ${reasonsText(connection)}.`];
+}
+
+/** Says which messages a redrive will not run. No sentence if it runs all. */
+export function leftOutPreview({ behind, passed }: LeftOut): string[] {
+  const named = (ids: readonly string[]): string =>
+    `Left out: ${pluralize(ids.length, 'message')} (${ids.slice(0, MOST_NAMED).join(', ')}${ids.length > MOST_NAMED ? ', …' : ''})`;
+  const exception = 'unless the handler has "ordered: false" or "onStale: \'apply\'"';
+  return [
+    ...(behind.length > 0 ? [`${named(behind)} behind a parked message that is not selected.`] : []),
+    ...(passed.length > 0 ? [`${named(passed)} that later events may have passed, ${exception}.`] : []),
+  ];
 }
 
 /** Says why a redrive has not run these messages, and what to do. */

@@ -1,5 +1,4 @@
 import type { INestApplicationContext } from '@nestjs/common';
-import type { ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
 import type { HoldStore, Line } from '../../brokers/shared/parking/hold-store.js';
 import type { ParkedKey } from '../../brokers/shared/parking/parked-rows.js';
 import { outboxToken } from '../../core/config/tokens.js';
@@ -8,18 +7,20 @@ import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/log-text.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { toListed } from '../../operations/parked-messages/listed-messages.js';
+import { findLeftOut, type LeftOut } from '../../operations/parked-messages/left-out.js';
+import { type ListedMessage, toListed } from '../../operations/parked-messages/listed-messages.js';
 import { ParkedMessageService, unblockParked } from '../../operations/parked-messages/parked-message.service.js';
 import { countOutcomes } from '../../operations/parked-messages/redrive-counts.js';
 import type { RedriveResult } from '../../operations/parked-messages/redrive-run.js';
-import { type Limit, type OutOfOrder, withLimit, withOutOfOrder } from '../arguments.js';
+import { type OutOfOrder, withOutOfOrder } from '../arguments.js';
 import { MOST_NAMED } from '../blocked-by-parked.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ConnectionOptions, commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { type PageOptions, readPage, withPages } from '../pages.js';
 import { filterOf, requireSelection, withFilter, withSelection } from '../selection.js';
 import { CliError, Failure, pluralize, UsageError } from '../terminal.js';
-import { followerLines, leftOutLines, parkedText, reasonsText } from './format-parked.js';
+import { followerLines, leftOutLines, leftOutPreview, parkedText, reasonsText } from './format-parked.js';
 
 interface FilterOptions {
   readonly consumer?: string;
@@ -34,6 +35,8 @@ const STARTS_APPLICATION =
   'This starts the application, whose dispatcher and consumers also run until the command ends.';
 const SET_APP = 'Set "app" in the configuration to a function that starts the application';
 
+const NONE_LEFT_OUT: LeftOut = { behind: [], passed: [] };
+
 const UNBLOCKINGS = {
   discard: { verb: 'Discard', done: 'discarded', effect: 'they will never be processed' },
   release: {
@@ -45,7 +48,7 @@ const UNBLOCKINGS = {
 
 export function addInbox(cli: CommandContext): void {
   const group = cli.program.command('inbox').description('manage messages that a consumer could not process');
-  withLimit(withFilter(addCommand(cli, group, 'parked', 'list them, oldest first', parked), PARKED_FILTER)).option(
+  withPages(withFilter(addCommand(cli, group, 'parked', 'list them, oldest first', parked), PARKED_FILTER)).option(
     '--blocked-by <id>',
     'list the messages that wait behind this one',
   );
@@ -59,12 +62,24 @@ export function addInbox(cli: CommandContext): void {
 async function parked({
   session,
   options,
-}: Invocation<FilterOptions & Limit & { readonly blockedBy?: string }>): Promise<CommandResult> {
+}: Invocation<FilterOptions & PageOptions & { readonly blockedBy?: string }>): Promise<CommandResult> {
   const heldBy = options.blockedBy === undefined ? undefined : parseId(options.blockedBy, 'row');
   const { failed } = await session.inbox();
-  const messages = (await failed.list({ ...filterOf(PARKED_FILTER, options), heldBy }, options.limit)).map(toListed);
+  const filter = { ...filterOf(PARKED_FILTER, options), heldBy };
+  const {
+    items: messages,
+    next,
+    advice,
+  } = await readPage(
+    options,
+    ({ id }: ListedMessage) => id,
+    async ({ limit, after }) => (await failed.list({ ...filter, after }, limit)).map(toListed),
+  );
   const none = heldBy === undefined ? 'No parked messages.' : `Nothing waits behind message ${heldBy}.`;
-  return { data: { parked: messages }, text: messages.length === 0 ? none : parkedText(messages, options) };
+  return {
+    data: { parked: messages, next },
+    text: messages.length === 0 ? none : `${parkedText(messages, options)}${advice}`,
+  };
 }
 
 async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<CommandResult> {
@@ -73,20 +88,38 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
   if (app === undefined)
     throw new UsageError(`redriving calls the application's handlers. ${SET_APP}. Nothing was changed.`);
   await session.requireConfiguredDatabase();
-  const { filter, messages, followers } = await selectForChange(call, 'redrive');
+  const { messages, followers } = await selectForChange(call, 'redrive');
+  const { failed } = await session.inboxDatabase();
+  const selected = messages.map(({ id }) => id);
+  const leftOut = options.allowOutOfOrder ? NONE_LEFT_OUT : await findLeftOut(failed, selected);
+  const behind = new Set(leftOut.behind);
+  // The application decides on those that may have been passed, because only it knows the options of their handlers.
+  const filter = { ids: selected.filter((id) => !behind.has(id)) };
+  const count = filter.ids.length - leftOut.passed.length;
   const andThen = followers === 0 ? '' : `, and then ${pluralize(followers, 'waiting message')}`;
-  const summary = `Process ${pluralize(messages.length, 'parked message')} now${andThen}. ${STARTS_APPLICATION}`;
-  return runConfirmed({ summary, data: { selected: messages.length, followers } }, options, terminal, async () => {
-    const result = await inApplication(app, async (service) => {
+  const summary = [
+    `Process ${pluralize(count, 'parked message')} now${andThen}.`,
+    ...leftOutPreview(leftOut),
+    ...(filter.ids.length > 0 ? [STARTS_APPLICATION] : []),
+  ].join(' ');
+  const data = {
+    selected: count,
+    followers,
+    ...(count < selected.length && { leftOut: [...behind, ...leftOut.passed] }),
+  };
+  return runConfirmed({ summary, data }, options, terminal, async () => {
+    const run = async (service: ParkedMessageService): Promise<RedriveResult> => {
       requireSameMessages(messages, await service.keys(filter));
       return service.redrive(filter, changeOf(options), { allowOutOfOrder: options.allowOutOfOrder });
-    });
-    const counts = countOutcomes(result, filter.ids);
+    };
+    const ran = filter.ids.length === 0 ? { processed: [], failed: [] } : await inApplication(app, run);
+    const result = withLeftOut(ran, leftOut.behind);
+    const counts = countOutcomes(result, selected);
     const failedAgain = counts.failed === 0 ? '' : `, ${counts.failed} failed again. ${reasonsText(options)}`;
     const lines = [
       `${result.processed.length} processed${failedAgain}.`,
       ...followerLines(counts, options),
-      ...(await leftOutLines(result.leftOut ?? [], (await session.inboxDatabase()).failed, options)),
+      ...(await leftOutLines(result.leftOut ?? [], failed, options)),
     ];
     return {
       data: result,
@@ -94,6 +127,11 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
       hasProblem: result.failed.length > 0 || Boolean(result.followers?.waiting),
     };
   });
+}
+
+function withLeftOut(result: RedriveResult, ids: readonly string[]): RedriveResult {
+  if (ids.length === 0) return result;
+  return { ...result, failed: [...result.failed, ...ids], leftOut: [...(result.leftOut ?? []), ...ids] };
 }
 
 /** The application ignores `--schema`, and the same ids can name other messages in its own inbox. */
@@ -206,7 +244,6 @@ async function selectForChange(
   { session, options, args }: Invocation<InboxChange>,
   action: 'redrive' | Unblocking,
 ): Promise<{
-  readonly filter: ParkedMessageFilter;
   readonly messages: readonly ParkedKey[];
   readonly followers: number;
 }> {
@@ -221,9 +258,7 @@ async function selectForChange(
     const advice = hasUntried ? ` A message that was never tried needs a redrive. To ${action} it, pass its id.` : '';
     throw new Failure(`no ${wanted} matches. Nothing was changed.${advice}`);
   }
-  // Select by id, so that messages parked during the prompt are not changed.
-  const ids = messages.map(({ id }) => id);
-  return { filter: { ids }, messages, followers: await failed.holds.countFollowers(ids) };
+  return { messages, followers: await failed.holds.countFollowers(messages.map(({ id }) => id)) };
 }
 
 /** `--reason` is optional here, because existing scripts do not pass it. */

@@ -1,48 +1,47 @@
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
-import type { Holders } from '../../operations/parked-messages/listed-messages.js';
-import { type Limit, withLimit } from '../arguments.js';
+import { holdersOf } from '../../operations/parked-messages/listed-messages.js';
 import { blockedByParkedText, findBlockedByParked } from '../blocked-by-parked.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
+import { type PageOptions, readPage, withPages } from '../pages.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 import type { ConnectionOptions } from '../session.js';
 import { Failure, formatTime, pluralize, table } from '../terminal.js';
 
 export function addKeys(cli: CommandContext): void {
   const group = cli.program.command('keys').description('manage aggregates that are blocked by a failed event');
-  withLimit(withFilter(addCommand(cli, group, 'blocked', 'list them, oldest first', blocked), BLOCKED_KEY_FILTER));
+  withPages(withFilter(addCommand(cli, group, 'blocked', 'list them, oldest first', blocked), BLOCKED_KEY_FILTER));
   const description = 'let later events pass a dead letter, or a deferred event of one aggregate';
   withSelection(addCommand(cli, group, 'release', description, release), BLOCKED_KEY_FILTER);
 }
 
-async function blocked({ session, options }: Invocation<BlockedKeyFilter & Limit>): Promise<CommandResult> {
+async function blocked({ session, options }: Invocation<BlockedKeyFilter & PageOptions>): Promise<CommandResult> {
   const services = await session.outbox();
   await requireKnownDestination(options.destination, session);
-  const keys = await services.blockedKeys.list(filterOf(BLOCKED_KEY_FILTER, options), { limit: options.limit });
-  const ofInbox = options.destination === undefined ? await findBlockedByParked(session, options.limit) : undefined;
-  const blockedByParked = ofInbox && matching(ofInbox, options);
+  const filter = filterOf(BLOCKED_KEY_FILTER, options);
+  const {
+    items: keys,
+    next,
+    advice,
+  } = await readPage(
+    options,
+    ({ heldBy }: BlockedKey) => heldBy.id,
+    (page) => services.blockedKeys.list(filter, page),
+  );
+  const showsInbox = options.destination === undefined && options.after === undefined;
+  const ofInbox = showsInbox ? await findBlockedByParked(session, options.limit) : undefined;
+  const blockedByParked = ofInbox && holdersOf(options, ofInbox);
   const texts = [
-    keys.length > 0 && blockedKeyTable(keys),
+    keys.length > 0 && `${blockedKeyTable(keys)}${advice}`,
     blockedByParked && blockedByParkedText(blockedByParked, options),
   ];
   return {
-    data: { blockedKeys: keys, blockedByParked },
+    data: { blockedKeys: keys, next, blockedByParked },
     text: texts.filter(Boolean).join('\n\n') || 'No blocked aggregates.',
   };
-}
-
-/** Drops the holders that are known to be of another aggregate. Undefined if none is left. */
-function matching({ holders, total }: Holders, filter: BlockedKeyFilter): Holders | undefined {
-  const kept = holders.filter((holder) =>
-    (['aggregateType', 'aggregateId'] as const).every(
-      (key) => filter[key] === undefined || holder[key] === undefined || holder[key] === filter[key],
-    ),
-  );
-  const left = total - (holders.length - kept.length);
-  return left === 0 ? undefined : { holders: kept, total: left };
 }
 
 async function release({

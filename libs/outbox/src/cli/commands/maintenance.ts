@@ -1,4 +1,5 @@
 import { unknownTypeWarning } from '../../core/config/resolve-retention.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import { durationInWords } from '../../operations/doctor/in-words.js';
 import type { Repaired, TableRecovery } from '../../operations/recovery/table-recovery.js';
 import { durationMs, wholeNumber, withChange } from '../arguments.js';
@@ -51,11 +52,18 @@ async function run({ session, options, terminal }: Invocation<RetentionCommandOp
     ),
   ].join(' ');
   const periods = { olderThanMs, ...(shorter.length > 0 && { aggregateTypes: Object.fromEntries(shorter) }) };
+  const askedAtMs = monotonicMs();
   return runConfirmed({ summary, data: periods }, options, terminal, async () => {
+    // Events that have reached the age while the prompt was open stay.
+    const waitedMs = Math.floor(monotonicMs() - askedAtMs);
+    const aggregateTypes = Object.fromEntries(
+      shorter.map(([type, period]) => [type, { ...period, deliveredForMs: period.deliveredForMs + waitedMs }]),
+    );
+    const confirmed = { olderThanMs: olderThanMs + waitedMs, ...(shorter.length > 0 && { aggregateTypes }) };
     const progress = progressReporter(terminal, options);
     progress.show('removing …');
     const { batchSize } = options;
-    const pruned = await retention.prune({ ...periods, ...(batchSize && { batchSize }) }, terminal.signal);
+    const pruned = await retention.prune({ ...confirmed, ...(batchSize && { batchSize }) }, terminal.signal);
     progress.end();
     const isStopped = terminal.signal.aborted;
     const text = `${pluralize(pruned.events, 'event')} and ${pluralize(pruned.deliveries, 'delivery record')} removed${isStopped ? ', then stopped' : ''}.`;

@@ -1,6 +1,6 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { printable } from '../../core/support/log-text.js';
-import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
+import { REPLAY_EFFECT, type ReplayFilter, type ReplayPreview } from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { type OutOfOrder, type Repeats, wholeNumber, withOutOfOrder, withRate, withRepeats } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
@@ -46,7 +46,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
   const selection = options.all ? { emittedBefore: await services.database.clock() } : given;
   const filter = { ...selection, ...(options.includeDiscarded && { includeDiscarded: true }) };
   const plan = await services.replays.plan(filter, allowed);
-  const { destinations: preview, overtaken, exceptIds } = plan;
+  const { destinations: preview, overtaken } = plan;
   if (plan.refusal !== undefined) {
     terminal.log(previewTable(preview));
     throw new UsageError(`no destination given. ${plan.refusal} Pass --destination. Nothing was changed.`);
@@ -64,19 +64,24 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
   if (plan.repeats !== undefined) {
     throw new Failure(`nothing was replayed. ${printable(plan.repeats)} Select later events, or pass --allow-repeats.`);
   }
-  const total = matched - overtaken.length;
-  if (total <= 0) throw new Failure(`nothing was replayed.${leftOutText(overtaken)}`);
+  const exceptIds = [...plan.exceptIds, ...overtaken.map(({ eventId }) => eventId)];
+  const selected = await services.replays.select(plan.filter, { atMost, exceptIds });
+  const total = selected.length;
+  if (total === 0) throw new Failure(`nothing was replayed.${leftOutText(overtaken)}`);
   const unconfigured = await warnOfUnconfigured(services.destinations, preview);
-  if (unconfigured !== undefined) terminal.log(printable(unconfigured));
+  for (const warning of [unconfigured, await services.replays.warnOfOlderData(selected)])
+    if (warning !== undefined) terminal.log(printable(warning));
   const summary = `Send ${pluralize(total, 'event')} again.${leftOutText(overtaken)}`;
   const data = { preview, ...leftOutData(overtaken) };
-  return runConfirmed({ summary, details: previewTable(preview), data }, options, terminal, async () => {
+  const details = `${previewTable(preview)}\n\n${REPLAY_EFFECT}`;
+  return runConfirmed({ summary, details, data }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);
     const queued = await services.replays.replay(plan.filter, change, {
       perSecond,
       atMost,
       ...allowed,
-      exceptIds: [...exceptIds, ...overtaken.map(({ eventId }) => eventId)],
+      exceptIds,
+      confirmedIds: selected.map(({ eventId }) => eventId),
       signal: terminal.signal,
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });

@@ -45,14 +45,14 @@ export class Fields {
     return fields;
   }
 
-  /** Returns the trimmed text, or undefined if it is missing or empty. */
+  /** Returns the text as it was sent, because whitespace can be part of an id. Undefined if it is missing or blank. */
   text(name: string, longest = LONGEST_TEXT): string | undefined {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
     if (typeof value !== 'string' || value.length > longest || value.includes('\u0000')) {
       throw new BadRequestException(`"${name}" must be a string of at most ${longest} characters.`);
     }
-    return value.trim() === '' ? undefined : value.trim();
+    return value.trim() === '' ? undefined : value;
   }
 
   requiredText(name: string, longest = LONGEST_TEXT): string {
@@ -70,6 +70,12 @@ export class Fields {
       throw new BadRequestException(`"${name}" must be a list of 1 to ${MOST_IDS} ids.`);
     }
     return ids;
+  }
+
+  /** The number of a delivery or a parked message. */
+  rowId(name: string): string | undefined {
+    const text = this.text(name);
+    return text && parseId(text, 'row');
   }
 
   /** Also accepts a string, as sent in a query. */
@@ -114,6 +120,13 @@ export class Fields {
   }
 }
 
+/** Splits ids so that each part fits in a request. */
+export function inBatches(ids: readonly string[]): string[][] {
+  return Array.from({ length: Math.ceil(ids.length / MOST_IDS) }, (_, index) =>
+    ids.slice(index * MOST_IDS, (index + 1) * MOST_IDS),
+  );
+}
+
 function isBlank(value: unknown): boolean {
   return value === null || (typeof value === 'string' && value.trim() === '');
 }
@@ -143,8 +156,8 @@ export class Operator {
 
   changeOf(request: unknown, fields: Fields): ManualChange {
     return {
-      by: this.nameOf(request) ?? fields.requiredText('by', 200),
-      reason: fields.requiredText('reason', 1000),
+      by: this.nameOf(request) ?? fields.requiredText('by', 200).trim(),
+      reason: fields.requiredText('reason', 1000).trim(),
     };
   }
 }

@@ -5,6 +5,7 @@ import {
   Controller,
   type ExecutionContext,
   ForbiddenException,
+  HttpException,
   Inject,
   Injectable,
   type NestInterceptor,
@@ -15,12 +16,12 @@ import {
   VERSION_NEUTRAL,
 } from '@nestjs/common';
 import { GUARDS_METADATA, INTERCEPTORS_METADATA, PATH_METADATA, PIPES_METADATA } from '@nestjs/common/constants.js';
-import { catchError, type Observable, throwError } from 'rxjs';
+import { catchError, type Observable } from 'rxjs';
 import { isReadOnly } from '../../core/database/sql-state.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { type PlatformResponse, rewriteStatus } from '../../core/support/rewrite-status.js';
 import type { OutboxDashboardOptions, ResolvedDashboardOptions } from '../dashboard-options.js';
-import { OPTIONS } from '../dashboard-services.js';
+import { type DashboardServices, OPTIONS, SERVICES } from '../dashboard-services.js';
 import type { Replies } from './api-controller.js';
 import { BlockedKeyController } from './blocked-key.controller.js';
 import { DeadLetterController } from './dead-letter.controller.js';
@@ -148,7 +149,7 @@ function mounted(base: Type, path: string, guards: Guards, decorators: readonly 
   Reflect.defineMetadata('swagger/apiExcludeController', [true], controller);
   Controller({ path, version: VERSION_NEUTRAL })(controller);
   UseGuards(...guards)(controller);
-  UseInterceptors(new HttpErrorInterceptor())(controller);
+  UseInterceptors(HttpErrorInterceptor)(controller);
   return controller;
 }
 
@@ -175,18 +176,35 @@ function copyMetadata(keys: readonly unknown[], from: object, to: object): void 
   for (const key of keys) Reflect.defineMetadata(key, Reflect.getMetadata(key, from), to);
 }
 
-/** Converts a service's validation error to status 400, and a read-only database to 503. */
+/** Converts a service's validation error to status 400, and a read-only or unavailable database to 503. */
+@Injectable()
 class HttpErrorInterceptor implements NestInterceptor {
-  intercept(_context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    return next.handle().pipe(catchError((error: unknown) => throwError(() => asResponse(error))));
-  }
-}
+  constructor(@Inject(SERVICES) private readonly services: DashboardServices) {}
 
-function asResponse(error: unknown): unknown {
-  if (error instanceof ConfigurationError) return new BadRequestException(error.message, { cause: error });
-  if (!isReadOnly(error)) return error;
-  return new ServiceUnavailableException(
-    'The database is a standby or otherwise read-only. Make this change on the primary.',
-    { cause: error },
-  );
+  intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
+    return next.handle().pipe(
+      catchError(async (error: unknown) => {
+        throw await this.asResponse(error, context.getClass());
+      }),
+    );
+  }
+
+  private async asResponse(error: unknown, controller: Type): Promise<unknown> {
+    if (error instanceof HttpException) return error;
+    if (error instanceof ConfigurationError) return new BadRequestException(error.message, { cause: error });
+    if (isReadOnly(error)) {
+      return new ServiceUnavailableException(
+        'The database is a standby or otherwise read-only. Make this change on the primary.',
+        { cause: error },
+      );
+    }
+    // A lost connection does not always have an error code, so a second query decides. The inbox may have its own database.
+    const { destinations, inbox } = this.services;
+    const query =
+      controller.prototype instanceof InboxController ? inbox?.parked.keys({ ids: [] }) : destinations.list();
+    return Promise.resolve(query).then(
+      () => error,
+      () => new ServiceUnavailableException('The database is unavailable.', { cause: error }),
+    );
+  }
 }

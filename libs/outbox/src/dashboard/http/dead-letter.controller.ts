@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto';
 import { Body, ConflictException, Get, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import type { DeadLetterDetails, RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
@@ -6,6 +5,7 @@ import { warnOfCustomerMessages } from '../../operations/dead-letters/external-d
 import { parseId } from '../../operations/input/typed-text.js';
 import { describeOvertaken, type OvertakenEvent } from '../../operations/overtaken-events.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
+import { confirmationOf } from './confirmation.js';
 
 const PAGE_SIZE = 50;
 const LARGEST_PAGE = 200;
@@ -17,8 +17,7 @@ export class DeadLetterController extends ApiController {
   async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(query, [...DEAD_LETTER_FILTER, 'after', 'limit']);
     const limit = fields.wholeNumber('limit', 1, LARGEST_PAGE) ?? PAGE_SIZE;
-    const after = fields.text('after', 20);
-    const page = { limit: limit + 1, after: after && parseId(after, 'row') };
+    const page = { limit: limit + 1, after: fields.rowId('after') };
     const found = await this.services.deadLetters.list(fields.filter(DEAD_LETTER_FILTER), page);
     const deadLetters = await this.services.events.withTenants(found.slice(0, limit));
     this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
@@ -29,11 +28,12 @@ export class DeadLetterController extends ApiController {
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = Fields.ofFilter(body, DEAD_LETTER_FILTER).filter(DEAD_LETTER_FILTER);
     const { deadLetters, dedupeWindowMs } = this.services;
-    const [ids, overtaken] = await Promise.all([deadLetters.ids(filter), deadLetters.findOvertaken(filter)]);
+    const [ids, plan] = await Promise.all([deadLetters.ids(filter), deadLetters.planRedrive(filter)]);
     this.replies.json(response, {
-      count: ids.length,
-      digest: digestOf(ids),
-      leftOut: describeOvertaken(overtaken),
+      ...confirmationOf(ids),
+      inOrder: plan.overtaken.length === 0 ? undefined : confirmationOf(plan.ids),
+      leftOut: describeOvertaken(plan.overtaken),
+      mayBeStale: await deadLetters.mayBeStale(filter),
       repeats: await deadLetters.describeRepeats(filter, { dedupeWindowMs }),
       discardWarning: await warnOfCustomerMessages(this.services, filter),
     });
@@ -64,17 +64,20 @@ export class DeadLetterController extends ApiController {
     ]);
     const change = this.operator.changeOf(request, fields);
     let leftOut: string | undefined;
+    const { deadLetters } = this.services;
+    const filter = fields.filter(DEAD_LETTER_FILTER);
+    const allowOutOfOrder = fields.flag('allowOutOfOrder');
     const options = {
-      ...(await this.confirmed(fields)),
+      ...(await confirmed(fields, async () => (await deadLetters.planRedrive(filter, { allowOutOfOrder })).ids)),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
-      allowOutOfOrder: fields.flag('allowOutOfOrder'),
+      allowOutOfOrder,
       allowRepeats: fields.flag('allowRepeats'),
       dedupeWindowMs: this.services.dedupeWindowMs,
       onLeftOut: (events: readonly OvertakenEvent[]): void => {
         leftOut = describeOvertaken(events);
       },
     };
-    const count = await this.services.deadLetters.redrive(fields.filter(DEAD_LETTER_FILTER), change, options);
+    const count = await deadLetters.redrive(filter, change, options);
     if (count === 0 && leftOut !== undefined) throw new ConflictException(`Nothing was redriven. ${leftOut}`);
     this.replies.json(response, { count: requireChanged(count), leftOut });
   }
@@ -83,21 +86,10 @@ export class DeadLetterController extends ApiController {
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest']);
     const change = this.operator.changeOf(request, fields);
-    const options = await this.confirmed(fields);
-    const count = await this.services.deadLetters.discard(fields.filter(DEAD_LETTER_FILTER), change, options);
+    const filter = fields.filter(DEAD_LETTER_FILTER);
+    const options = await confirmed(fields, () => this.services.deadLetters.ids(filter));
+    const count = await this.services.deadLetters.discard(filter, change, options);
     this.replies.json(response, { count: requireChanged(count) });
-  }
-
-  /** Selects the oldest `atMost` matches. If the request has a preview's `digest`, their ids must match it. */
-  private async confirmed(fields: Fields): Promise<RedriveOptions> {
-    const limit = fields.requiredNumber('atMost', 1, MAX_CHANGED);
-    const digest = fields.text('digest');
-    if (digest === undefined) return { limit };
-    const confirmedIds = (await this.services.deadLetters.ids(fields.filter(DEAD_LETTER_FILTER))).slice(0, limit);
-    if (digestOf(confirmedIds) === digest) return { confirmedIds };
-    throw new ConflictException(
-      'The dead letters have changed since they were counted, so nothing was changed. Refresh the page.',
-    );
   }
 
   private async find(id: string): Promise<DeadLetterDetails> {
@@ -108,8 +100,16 @@ export class DeadLetterController extends ApiController {
   }
 }
 
-function digestOf(ids: readonly string[]): string {
-  return hash('sha256', ids.join(), 'hex');
+/** Selects the oldest `atMost` matches. If the request has a preview's `digest`, their ids must match it. */
+async function confirmed(fields: Fields, listIds: () => Promise<readonly string[]>): Promise<RedriveOptions> {
+  const limit = fields.requiredNumber('atMost', 1, MAX_CHANGED);
+  const digest = fields.text('digest');
+  if (digest === undefined) return { limit };
+  const confirmedIds = (await listIds()).slice(0, limit);
+  if (confirmationOf(confirmedIds).digest === digest) return { confirmedIds };
+  throw new ConflictException(
+    'The dead letters have changed since they were counted, so nothing was changed. Refresh the page.',
+  );
 }
 
 function requireChanged(count: number): number {

@@ -3,9 +3,10 @@ import { EVENT_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js
 import { parseCause, parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND } from '../../operations/search/event-log.service.js';
 import { EventFilter } from '../../operations/search/event-views.js';
-import { ApiController, CHANGE, Fields } from './api-controller.js';
+import { ApiController, CHANGE, Fields, inBatches } from './api-controller.js';
 
-const MOST_GROUPS = 100;
+const GROUPS_PER_PAGE = 100;
+const LAST_GROUP_PAGE = 99_800;
 const LONGEST_SEARCH_MS = 60_000;
 
 /** Search, timelines and failure groups. A payload is sent only when it is requested by its event id. */
@@ -22,15 +23,19 @@ export class EventController extends ApiController {
 
   @Get('failures')
   async failures(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    const endpoint = Fields.of(query, ['endpoint']).text('endpoint');
+    const fields = Fields.of(query, ['endpoint', 'after']);
+    const endpoint = fields.text('endpoint');
+    // Groups are sorted by size, so a page starts at a position.
+    const start = fields.wholeNumber('after', 0, LAST_GROUP_PAGE) ?? 0;
+    const end = start + GROUPS_PER_PAGE;
     const { events, inbox } = this.services;
     const [groups, parked = []] = await Promise.all([
-      events.failures({ endpoint, limit: MOST_GROUPS + 1 }),
+      events.failures({ endpoint, limit: end + 1 }),
       endpoint === undefined ? inbox?.parked.failures() : [],
     ]);
     this.replies.json(response, {
-      groups: [...(await events.withTenants(groups.slice(0, MOST_GROUPS))), ...parked.slice(0, MOST_GROUPS)],
-      hasMore: Math.max(groups.length, parked.length) > MOST_GROUPS,
+      groups: [...(await events.withTenants(groups.slice(start, end))), ...parked.slice(start, end)],
+      next: Math.max(groups.length, parked.length) > end ? end : undefined,
       ungrouped: await events.countUngroupedFailures(endpoint),
     });
   }
@@ -48,14 +53,19 @@ export class EventController extends ApiController {
   @Post('retry/count')
   async countRetrying(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = eventFilter(Fields.ofFilter(body, RETRY_FILTER));
-    this.replies.json(response, { count: await this.services.events.countRetrying(filter) });
+    const ids = await this.services.events.findRetrying(filter);
+    this.replies.json(response, { count: ids.length, batches: inBatches(ids) });
   }
 
   @Post('retry')
   async retry(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.ofFilter(body, RETRY_FILTER, CHANGE);
-    const count = await this.services.events.retryNow(eventFilter(fields), this.operator.changeOf(request, fields));
-    if (count === 0) throw new ConflictException('No matching event is retrying. Refresh the page.');
+    const fields = Fields.ofFilter(body, RETRY_FILTER, [...CHANGE, 'confirmedIds']);
+    const confirmedIds = fields.ids('confirmedIds')?.map((id) => parseId(id, 'row'));
+    const change = this.operator.changeOf(request, fields);
+    const count = await this.services.events.retryNow(eventFilter(fields), change, { confirmedIds });
+    // Other batches of the same confirmation may still have events.
+    if (count === 0 && confirmedIds === undefined)
+      throw new ConflictException('No matching event is retrying. Refresh the page.');
     const holds = (await this.services.events.findHolds(eventFilter(fields))).filter(
       ({ reason }) => reason !== 'breaker',
     );

@@ -15,10 +15,9 @@ import { logLine } from '../../core/support/log-text.js';
 import { toListed } from '../../operations/parked-messages/listed-messages.js';
 import { countOutcomes } from '../../operations/parked-messages/redrive-counts.js';
 import { type DashboardServices } from '../dashboard-services.js';
-import { ApiController, CHANGE, Fields } from './api-controller.js';
+import { ApiController, CHANGE, Fields, inBatches } from './api-controller.js';
 
-const LONGEST_LIST = 100;
-const LARGEST_REDRIVE = 1000;
+const PAGE_SIZE = 100;
 
 /** The consuming side of this application. Changes go into the audit log and the application's log. */
 export class InboxController extends ApiController {
@@ -26,14 +25,22 @@ export class InboxController extends ApiController {
 
   @Get()
   async read(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    const heldBy = Fields.of(query, ['heldBy']).text('heldBy');
+    const fields = Fields.of(query, ['heldBy', 'consumer', 'cause', 'after']);
+    const heldBy = fields.text('heldBy');
     if (heldBy !== undefined) requireParkedId(heldBy);
+    const filter = {
+      heldBy,
+      consumer: fields.text('consumer'),
+      cause: fields.text('cause'),
+      after: fields.rowId('after'),
+    };
     const { backlog, parked } = this.inbox();
-    const [consumers, found] = await Promise.all([backlog.read(), parked.list({ heldBy, limit: LONGEST_LIST + 1 })]);
+    const [consumers, found] = await Promise.all([backlog.read(), parked.list({ ...filter, limit: PAGE_SIZE + 1 })]);
+    const page = found.slice(0, PAGE_SIZE).map(toListed);
     this.replies.json(response, {
       consumers,
-      parked: found.slice(0, LONGEST_LIST).map(toListed),
-      hasMore: found.length > LONGEST_LIST,
+      parked: page,
+      next: found.length > PAGE_SIZE ? page.at(-1)?.id : undefined,
     });
   }
 
@@ -53,10 +60,10 @@ export class InboxController extends ApiController {
     const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
     const messages = await parked.keys(filter);
     const ids = messages.map(({ id }) => id);
-    // `ids` fit in one request. The page sends `laterIds` in further requests of that size.
+    const leftOut = new Set(await parked.findLeftOut(ids));
     this.replies.json(response, {
-      ids: ids.slice(0, LARGEST_REDRIVE),
-      laterIds: ids.slice(LARGEST_REDRIVE),
+      batches: inBatches(ids.filter((id) => !leftOut.has(id))),
+      leftOut: leftOut.size,
       followers: await parked.countFollowers(ids),
     });
   }

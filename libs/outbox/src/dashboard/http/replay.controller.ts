@@ -1,12 +1,18 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { describeOvertaken } from '../../operations/overtaken-events.js';
-import type { ReplayFilter, ReplayPlan } from '../../operations/replay/replay.service.js';
+import { describeOvertaken, type EventAtDestination } from '../../operations/overtaken-events.js';
+import {
+  MAX_AT_MOST,
+  REPLAY_EFFECT,
+  type ReplayFilter,
+  type ReplayPlan,
+} from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
 import { CHANGE, Fields, MOST_IDS, Operator, Replies } from './api-controller.js';
+import { confirmationOf } from './confirmation.js';
 
 export class ReplayController {
   constructor(
@@ -16,20 +22,40 @@ export class ReplayController {
     @Inject(Replies) private readonly replies: Replies,
   ) {}
 
+  /** The destinations that a filter selects. An open tab repeats this request. */
+  @Post('count')
+  async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
+    const filter = filterOf(Fields.ofFilter(body, REPLAY_FILTER, ['includeDiscarded']));
+    const { replays, dedupeWindowMs } = this.services;
+    const { destinations, refusal, overtaken } = await replays.plan(filter, { dedupeWindowMs });
+    const discarded = destinations.length === 0 ? await replays.countDiscarded(filter) : undefined;
+    this.replies.json(response, { destinations, refusal, discarded, leftOut: describeOvertaken(overtaken) });
+  }
+
+  /** What the dialog shows, and what the start sends back. */
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = filterOf(Fields.ofFilter(body, REPLAY_FILTER, ['includeDiscarded']));
     const { replays, destinations: known, dedupeWindowMs } = this.services;
     const plan = await replays.plan(filter, { dedupeWindowMs });
     const { destinations, refusal, repeats, overtaken, exceptIds } = plan;
+    const selected =
+      destinations.length === 1 ? await replays.select(plan.filter, { exceptIds, atMost: MAX_AT_MOST }) : [];
+    const leftOut = new Set(idsOf(overtaken));
+    const inOrder = selected.filter(({ eventId }) => !leftOut.has(eventId));
     this.replies.json(response, {
       destinations,
       refusal,
       repeats,
+      ...confirmationOf(idsOf(selected)),
+      inOrder: leftOut.size === 0 ? undefined : confirmationOf(idsOf(inOrder)),
       leftOut: describeOvertaken(overtaken),
-      // The start sends this back. The oldest undelivered events are the first to be delivered meanwhile.
+      // An inbox that has no record of an ordered event can refuse it as stale.
+      mayBeStale: leftOut.size > 0 || (repeats !== undefined && selected.some(({ isOrdered }) => isOrdered)),
+      // The oldest undelivered events are the first to be delivered meanwhile.
       selection: { ...plan.filter, ...(exceptIds.length > 0 && { exceptIds: exceptIds.slice(0, MOST_IDS) }) },
-      discarded: destinations.length === 0 ? await replays.countDiscarded(filter) : undefined,
+      effect: REPLAY_EFFECT,
+      olderData: await replays.warnOfOlderData(inOrder),
       warning: await warnOfUnconfigured(known, destinations),
     });
   }
@@ -39,6 +65,7 @@ export class ReplayController {
     const fields = Fields.ofFilter(body, REPLAY_FILTER, [
       ...CHANGE,
       'atMost',
+      'digest',
       'perSecond',
       'allowOutOfOrder',
       'allowRepeats',
@@ -47,7 +74,7 @@ export class ReplayController {
     ]);
     const change = this.operator.changeOf(request, fields);
     const options = {
-      atMost: fields.requiredNumber('atMost', 1, 1_000_000),
+      atMost: fields.requiredNumber('atMost', 1, MAX_AT_MOST),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
       allowOutOfOrder: fields.flag('allowOutOfOrder'),
       allowRepeats: fields.flag('allowRepeats'),
@@ -57,8 +84,12 @@ export class ReplayController {
     const plan = await this.services.replays.plan(filterOf(fields), options);
     const refusal = refusalOf(plan, options.atMost);
     if (refusal !== undefined) throw new ConflictException(`Nothing was sent. ${refusal}`);
-    const exceptIds = [...plan.exceptIds, ...plan.overtaken.map(({ eventId }) => eventId)];
-    const replay = await this.run.start(plan.filter, change, { ...options, exceptIds });
+    const exceptIds = [...plan.exceptIds, ...idsOf(plan.overtaken)];
+    const confirmedIds = idsOf(await this.services.replays.select(plan.filter, { ...options, exceptIds }));
+    const digest = fields.text('digest');
+    if (digest !== undefined && digest !== confirmationOf(confirmedIds).digest)
+      throw new ConflictException('Nothing was sent. Other events match than the preview counted. Preview again.');
+    const replay = await this.run.start(plan.filter, change, { ...options, exceptIds, confirmedIds });
     this.replies.json(response, { replay, leftOut: describeOvertaken(plan.overtaken) });
   }
 
@@ -74,9 +105,13 @@ function refusalOf({ destinations, refusal, repeats, overtaken }: ReplayPlan, at
   const count = destinations[0]?.count ?? 0;
   if (refusal !== undefined) return `${refusal} Choose a destination.`;
   if (count === 0) return 'Nothing matches any more. Preview again.';
-  if (count > atMost) return 'More events match than the preview counted. Preview again.';
+  if (count - overtaken.length > atMost) return 'More events match than the preview counted. Preview again.';
   if (repeats !== undefined) return `${repeats} Select later events, or allow repeats.`;
   return count <= overtaken.length ? describeOvertaken(overtaken) : undefined;
+}
+
+function idsOf(events: readonly EventAtDestination[]): string[] {
+  return events.map(({ eventId }) => eventId);
 }
 
 function filterOf(fields: Fields): ReplayFilter {

@@ -52,6 +52,8 @@ const overview = new LiveView({
 });
 
 addEventListener('hashchange', () => {
+  // A dialog belongs to the view that opened it.
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
   openTab();
   title.focus();
 });

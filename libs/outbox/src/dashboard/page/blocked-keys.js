@@ -3,28 +3,24 @@ import { get, post } from './api.js';
 import { button, el } from './dom.js';
 import { deliveryButtons } from './event-actions.js';
 import { aggregateLink, eventsLink } from './event-parts.js';
-import { count, moment, several } from './format.js';
+import { aggregateName, count, moment, several } from './format.js';
 import { parkedTable } from './inbox.js';
-import { nothing, table } from './table.js';
+import { emptyList, pager, table } from './table.js';
 
 const COLUMNS = ['Aggregate', 'Destination', { title: 'Waiting', isNumber: true }, 'Blocked by', 'Error', 'Actions'];
 
 /** Aggregates whose events wait for one of them. */
 export const blockedKeys = {
   title: 'Blocked aggregates',
-  load: (_query, signal) => get('blocked-keys', {}, signal),
-  draw: ({ blockedKeys: keys, hasMore, blockedByParked }) => {
+  filter: { verb: 'Filter', isFolded: true, fields: ['destination', 'aggregateType', 'aggregateId'] },
+  load: (query, signal) => get('blocked-keys', query, signal),
+  draw: ({ blockedKeys: keys, next, blockedByParked }, query) => {
     const ofInbox = inboxSection(blockedByParked);
-    if (keys.length + ofInbox.length === 0)
-      return [
-        nothing(
-          'No aggregate is blocked',
-          'An aggregate appears here when one of its events fails and blocks the later ones.',
-        ),
-      ];
+    const explanation = 'An aggregate appears here when one of its events fails and blocks the later ones.';
     return [
+      keys.length + ofInbox.length === 0 && emptyList(query, 'No aggregate is blocked', explanation),
       keys.length > 0 && table('Blocked aggregates', COLUMNS, keys.map(row), keys.map(idOf)),
-      hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+      pager('blocked-aggregates', query, next),
       ...ofInbox,
     ];
   },
@@ -36,8 +32,14 @@ function inboxSection(found) {
   if (!found?.total) return [];
   return [
     el('h3', {}, 'Blocked by a parked message'),
-    parkedTable('Blocked by a parked message', found.holders),
-    found.total > found.holders.length && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+    found.holders.length > 0 && parkedTable('Blocked by a parked message', found.holders),
+    found.total > found.holders.length &&
+      el(
+        'p',
+        { class: 'minor' },
+        'Only the oldest 100 were read. ',
+        el('a', { href: '#inbox' }, 'Show all parked messages'),
+      ),
   ];
 }
 
@@ -49,7 +51,7 @@ function row(key) {
   const event = { id: eventId, type, aggregateType, aggregateId };
   const isDead = heldBy.state === 'dead';
   const canRelease = (isDead || heldBy.isDeferred) && aggregateId !== undefined;
-  const label = `Release ${aggregateType} ${aggregateId}`;
+  const label = `Release ${aggregateName(key)}`;
   return [
     aggregateId === undefined ? 'Unknown' : aggregateLink(key),
     destination,
@@ -66,21 +68,22 @@ function row(key) {
 }
 
 function openRelease({ destination, aggregateType, aggregateId, followers, heldBy }) {
+  const name = aggregateName({ aggregateType, aggregateId });
   openAction({
     title: 'Release a blocked aggregate',
     verb: 'Release',
     isDangerous: true,
-    describe: async () => ({
+    describe: () => ({
       lines: [
-        `${several(followers, 'event')} of ${aggregateType} ${aggregateId} will be delivered to ${destination}, in order.`,
+        `${several(followers, 'event')} of ${name} will be delivered to ${destination}, in order.`,
         heldBy.isDeferred
           ? `The deferred event ${heldBy.eventId} is still retried, and arrives out of order.`
           : `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive or discard it instead.`,
       ],
     }),
     perform: async (change) => {
-      await post('blocked-keys/release', { destination, aggregateType, aggregateId, ...change });
-      return `${aggregateType} ${aggregateId} released.`;
+      await post('blocked-keys/release', { destination, aggregateType, aggregateId, heldBy: heldBy.id, ...change });
+      return `${name} released.`;
     },
   });
 }

@@ -1,4 +1,4 @@
-import { openAction, outOfOrderChoice, repeatsChoice } from './action-dialog.js';
+import { openAction, repairChoices } from './action-dialog.js';
 import { post } from './api.js';
 import { el, field } from './dom.js';
 import { inWords } from './filter-form.js';
@@ -15,21 +15,18 @@ const RATES = [
 export function openDeadLetterAction(verb, filter, subject = '') {
   const isRedrive = verb === 'redrive';
   const pace = el('select', { name: 'perSecond' }, ...RATES.map(([value, words]) => el('option', { value }, words)));
-  const outOfOrder = outOfOrderChoice();
-  const repeats = repeatsChoice();
+  const choices = repairChoices();
   openAction({
     title: isRedrive ? 'Redrive dead letters' : 'Discard dead letters',
     verb: isRedrive ? 'Redrive' : 'Discard',
     isDangerous: !isRedrive,
-    fields: isRedrive ? [field('Rate', pace), outOfOrder.field, repeats.field] : [],
-    describe: async (signal) => {
-      const reached = await post('dead-letters/count', filter, signal);
+    fields: isRedrive ? [field('Rate', pace), ...choices.fields] : [],
+    preview: (signal) => post('dead-letters/count', filter, signal),
+    describe: (preview) => {
+      const reached = isRedrive ? choices.applyTo(preview) : discarding(preview);
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
       return {
-        count: reached.count,
-        digest: reached.digest,
-        warning: isRedrive ? [reached.repeats, reached.leftOut].filter(Boolean).join(' ') : reached.discardWarning,
-        isPossible: reached.count > 0,
+        ...reached,
         lines: [
           el(
             'p',
@@ -46,16 +43,12 @@ export function openDeadLetterAction(verb, filter, subject = '') {
     },
     perform: async (change, described) => {
       const perSecond = isRedrive && pace.value !== '' ? Number(pace.value) : undefined;
-      const done = await post(`dead-letters/${verb}`, {
-        ...filter,
-        ...change,
-        atMost: described.count,
-        digest: described.digest,
-        perSecond,
-        allowOutOfOrder: outOfOrder.value(),
-        allowRepeats: repeats.value(),
-      });
+      const done = await post(`dead-letters/${verb}`, { ...filter, ...change, ...described.request, perSecond });
       return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}. ${done.leftOut ?? ''}`.trim();
     },
   });
+}
+
+function discarding({ count, digest, discardWarning }) {
+  return { count, isPossible: count > 0, warning: discardWarning, request: { atMost: count, digest } };
 }

@@ -3,7 +3,7 @@ import { openDeadLetterAction } from './dead-letter-action.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
 import { time } from './event-parts.js';
-import { count, moment, several } from './format.js';
+import { aggregateName, count, moment, several } from './format.js';
 import { LiveView } from './live-view.js';
 import { hiddenPayload } from './payload.js';
 import { facts, table } from './table.js';
@@ -37,16 +37,13 @@ function parts(letter) {
 }
 
 function factsOf(letter) {
-  const { destination, type, eventId, aggregateType, aggregateId, sequence, emittedAt, attempts, error } = letter;
+  const { destination, type, eventId, sequence, emittedAt, attempts, error } = letter;
   return [
     ['Destination', destination],
     ['Endpoint', letter.endpoint],
     ['Tenant', letter.tenant],
     ['Event', `${type ?? '?'}  ${eventId}`],
-    [
-      'Aggregate',
-      `${aggregateType ?? '?'} ${aggregateId ?? '?'}${sequence === undefined ? '' : `, sequence ${sequence}`}`,
-    ],
+    ['Aggregate', `${aggregateName(letter)}${sequence === undefined ? '' : `, sequence ${sequence}`}`],
     ['Emitted', emittedAt === undefined ? '?' : moment(emittedAt)],
     ['Attempts', count(attempts)],
     ['Blocks', letter.blocksKey ? `${several(letter.followers, 'event')} of the same aggregate` : 'nothing'],

@@ -4,9 +4,11 @@ import { openDeadLetter } from './dead-letter-details.js';
 import { button, el, update } from './dom.js';
 import { aggregateLink, endpointLink, eventsLink, time } from './event-parts.js';
 import { count } from './format.js';
-import { nothing, pager, table } from './table.js';
+import { emptyList, pager, table } from './table.js';
 
 const COLUMNS = ['Id', 'Destination', 'Event', 'Aggregate', 'Error', { title: 'Attempts', isNumber: true }, 'Queued'];
+
+const EXPLANATION = 'An event appears here when its last attempt fails or a destination rejects it permanently.';
 
 /** The selected ids. They stay selected for as long as they are listed. */
 let chosen = [];
@@ -24,11 +26,11 @@ export const deadLetters = {
 };
 
 function parts(found, query) {
-  const { after, ...filter } = query;
+  const { after: _after, ...filter } = query;
   const isFiltered = Object.keys(filter).length > 0;
   const ids = found.deadLetters.map(({ id }) => id);
   chosen = chosen.filter((id) => ids.includes(id));
-  if (ids.length === 0) return [whyEmpty(after, isFiltered), pager('dead-letters', query)];
+  if (ids.length === 0) return [emptyList(query, 'No dead letters', EXPLANATION), pager('dead-letters', query)];
   const box = (label, some) =>
     el('input', {
       type: 'checkbox',
@@ -54,15 +56,6 @@ function parts(found, query) {
     ),
     pager('dead-letters', query, found.next),
   ];
-}
-
-function whyEmpty(after, isFiltered) {
-  if (after !== undefined) return nothing('This page is empty', 'Earlier pages may still have dead letters.');
-  if (isFiltered) return nothing('Nothing matches', 'No dead letter matches the filter.');
-  return nothing(
-    'No dead letters',
-    'An event appears here when its last attempt fails or a destination rejects it permanently.',
-  );
 }
 
 function actions(what, filter, attributes) {

@@ -1,9 +1,10 @@
 import { openAction } from './action-dialog.js';
 import { post } from './api.js';
+import { causeOf } from './cause.js';
 import { chart } from './chart.js';
 import { button, el } from './dom.js';
 import { briefDuration, count, rate, several } from './format.js';
-import { age, because } from './sentences.js';
+import { age } from './sentences.js';
 
 /** The details of one destination. */
 export function destinationCard(figures, { samples, nowMs }) {
@@ -20,7 +21,7 @@ export function destinationCard(figures, { samples, nowMs }) {
   return el(
     'article',
     { class: 'card', 'aria-label': `Destination ${name}` },
-    el('header', {}, el('p', {}, because(figures)), toggle),
+    el('header', {}, el('p', {}, ...causeOf(figures)), toggle),
     el('dl', { class: 'headline-figures' }, big('Oldest undelivered', oldest), big('Delivered', flow)),
     el(
       'div',
@@ -46,7 +47,7 @@ function openToggle({ name, pending, processing, pause }) {
   openAction({
     title: `${isPaused ? 'Resume' : 'Pause'} ${name}`,
     verb: isPaused ? 'Resume' : 'Pause',
-    describe: async () => ({
+    describe: () => ({
       lines: isPaused
         ? [`Delivery resumes within a second. ${waiting}`, `Paused by ${pause.by}: ${pause.reason}`]
         : [

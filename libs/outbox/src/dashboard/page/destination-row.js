@@ -1,8 +1,8 @@
 // @ts-check
+import { causeOf } from './cause.js';
 import { destinationCard } from './destination-card.js';
 import { button, el, setText, update } from './dom.js';
 import { briefDuration, count } from './format.js';
-import { because } from './sentences.js';
 import { drawSign, sign, WORDS } from './signs.js';
 
 /** @typedef {import('./event-parts.js').Json<import('../dashboard-figures.js').DestinationFigures>} Figures */
@@ -63,7 +63,7 @@ export class DestinationRow {
     }
     this.element.classList.toggle('calm', figures.status === 'healthy' && figures.retrying === 0);
     setText(this.#word, WORDS[figures.status]);
-    setText(this.#why, because(figures));
+    update(this.#why, causeOf(figures));
     for (const { column, cell } of this.#numbers) {
       const text = column.text(figures);
       setText(cell, text);

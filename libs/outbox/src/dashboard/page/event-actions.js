@@ -3,7 +3,7 @@ import { openAction } from './action-dialog.js';
 import { post } from './api.js';
 import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
-import { count, several } from './format.js';
+import { aggregateName, count, several } from './format.js';
 import { followersRun, followersToRun } from './sentences.js';
 
 /**
@@ -14,8 +14,7 @@ import { followersRun, followersToRun } from './sentences.js';
 export function deliveryButtons(event, { id, destination, state }) {
   const discard = (/** @type {() => void} */ onclick) => button('Discard', { class: 'danger-quiet', onclick });
   // A refresh can move a row just before the click, so the dialog says which one it was.
-  const { type, aggregateType = '?', aggregateId = '?' } = event;
-  const subject = `${type} of ${aggregateType} ${aggregateId} for ${destination}`;
+  const subject = `${event.type} of ${aggregateName(event)} for ${destination}`;
   const replay = `#replay?${new URLSearchParams({ eventIds: event.id, destination })}`;
   return [
     state === 'retrying' && button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }) }),
@@ -28,24 +27,35 @@ export function deliveryButtons(event, { id, destination, state }) {
 
 /** @param {import('../../operations/search/event-views.js').RetryFilter} filter */
 export function openRetry(filter) {
+  /** @type {string[][]} */
+  let batches = [];
+  let retried = 0;
   openAction({
     title: 'Retry now',
     verb: 'Retry now',
-    describe: async () => {
-      const { count } = await post('events/retry/count', filter);
+    preview: (signal) => post('events/retry/count', filter, signal),
+    describe: (preview) => {
+      batches = preview.batches;
       return {
-        isPossible: count > 0,
+        isPossible: preview.count > 0,
         lines: [
-          `This ends the backoff of ${several(count, 'event')} for ${filter.endpoint ?? filter.destination}.`,
+          `This ends the backoff of ${several(preview.count, 'event')} for ${filter.endpoint ?? filter.destination}.`,
           'The retry counts as an attempt. An event that fails its last attempt becomes a dead letter.',
         ],
       };
     },
     perform: async (change) => {
-      /** @type {{ count: number, holds?: { destination: string, reason: string }[] }} */
-      const { count, holds = [] } = await post('events/retry', { ...filter, ...change });
+      /** @type {{ destination: string, reason: string }[]} */
+      let holds = [];
+      // After an error, confirming again continues with the request that failed.
+      for (; batches.length > 0; batches.shift()) {
+        const done = await post('events/retry', { ...filter, confirmedIds: batches[0], ...change });
+        retried += done.count;
+        holds = done.holds ?? [];
+      }
+      if (retried === 0) return 'The events are no longer retrying, so none was changed.';
       const reasons = holds.map(({ destination, reason }) => ` Nothing is sent while ${destination} is ${reason}.`);
-      return `${several(count, 'event')} due now.${reasons.join('')}`;
+      return `${several(retried, 'event')} due now.${reasons.join('')}`;
     },
   });
 }
@@ -56,7 +66,7 @@ function openDiscard(id, destination, subject) {
     title: 'Discard a pending event',
     verb: 'Discard',
     isDangerous: true,
-    describe: async () => ({
+    describe: () => ({
       lines: [
         `This discards ${subject} (${id}).`,
         'The event stays in the log. Later events of its aggregate continue without it.',
@@ -75,7 +85,7 @@ export function openCancel({ id, type }) {
     title: 'Cancel a scheduled event',
     verb: 'Cancel event',
     isDangerous: true,
-    describe: async () => ({
+    describe: () => ({
       lines: [`This deletes ${type} ${id}. No destination will receive it.`],
     }),
     perform: async (change) => {
@@ -87,30 +97,30 @@ export function openCancel({ id, type }) {
 
 /** @param {{ consumer: string, cause: string }} group */
 export function openParkedRedrive({ consumer, cause }) {
-  /** @type {string[]} */
-  let ids = [];
-  let idsPerRequest = 0;
+  /** @type {string[][]} */
+  let batches = [];
   let [processed, failed, leftOut] = [0, 0, 0];
   const followers = { processed: 0, failed: 0, waiting: 0 };
   openAction({
     title: 'Redrive parked messages',
     verb: 'Redrive',
-    describe: async () => {
-      const selected = await post('inbox/preview', { consumer, cause });
-      ids = [...selected.ids, ...selected.laterIds];
-      idsPerRequest = selected.ids.length;
+    preview: (signal) => post('inbox/preview', { consumer, cause }, signal),
+    describe: (selected) => {
+      ({ batches, leftOut } = selected);
+      const total = batches.flat().length;
       return {
-        isPossible: ids.length > 0,
+        isPossible: total > 0,
+        warning: leftOutText(leftOut),
         lines: [
-          `"${consumer}" processes ${several(ids.length, 'message')} now, in this process.`,
+          `"${consumer}" processes ${several(total, 'message')} now, in this process.`,
           ...followersToRun(selected.followers),
         ],
       };
     },
     perform: async (change) => {
       // After an error, confirming again continues with the request that failed.
-      for (; ids.length > 0; ids = ids.slice(idsPerRequest)) {
-        const done = await post('inbox/redrive', { ids: ids.slice(0, idsPerRequest), ...change });
+      for (; batches.length > 0; batches.shift()) {
+        const done = await post('inbox/redrive', { ids: batches[0], ...change });
         processed += done.count;
         failed += done.failed;
         leftOut += done.leftOut ?? 0;
@@ -118,11 +128,14 @@ export function openParkedRedrive({ consumer, cause }) {
         followers.failed += done.followers?.failed ?? 0;
         followers.waiting += done.followers?.waiting ?? 0;
       }
-      const notRun =
-        leftOut === 0
-          ? ''
-          : ` ${count(leftOut)} left out to keep the order. Redrive them one by one in the Inbox tab to see why.`;
-      return `${processed} processed, ${failed} failed again.${followersRun(followers)}${notRun}`;
+      return `${processed} processed, ${failed} failed again.${followersRun(followers)}${leftOutText(leftOut)}`;
     },
   });
+}
+
+/** @param {number} total */
+function leftOutText(total) {
+  return total === 0
+    ? ''
+    : ` ${count(total)} left out to keep the order. Redrive them one by one in the Inbox tab to see why.`;
 }

@@ -1,6 +1,6 @@
 // @ts-check
 import { el } from './dom.js';
-import { moment } from './format.js';
+import { aggregateName, moment } from './format.js';
 import { table } from './table.js';
 
 /** @import { ConsumerOutcome, EventState, FoundEvent } from '../../operations/search/event-views.js' */
@@ -40,7 +40,7 @@ export const eventsLink = (text, query) => el('a', { href: `#events?${new URLSea
 
 /** @param {{ aggregateType: string, aggregateId: string }} event */
 export const aggregateLink = ({ aggregateType, aggregateId }) =>
-  eventsLink(`${aggregateType} ${aggregateId}`, { aggregateType, aggregateId });
+  eventsLink(aggregateName({ aggregateType, aggregateId }), { aggregateType, aggregateId });
 
 /**
  * The label of an endpoint, if there is one, as a link to its undelivered events, and its tenant.

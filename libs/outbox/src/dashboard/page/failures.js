@@ -5,7 +5,7 @@ import { button, el } from './dom.js';
 import { openParkedRedrive, openRetry } from './event-actions.js';
 import { endpointLink, eventsLink, stateTag, time } from './event-parts.js';
 import { count } from './format.js';
-import { nothing, table } from './table.js';
+import { nothing, pager, table } from './table.js';
 
 /** @import { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js' */
 /** @import { FailureGroup, UngroupedFailures } from '../../operations/search/event-views.js' */
@@ -19,14 +19,16 @@ export const failures = {
   filter: { verb: 'Filter', isFolded: true, fields: ['endpoint'] },
   /** @param {Record<string, string>} query @param {AbortSignal} signal */
   load: (query, signal) => get('events/failures', query, signal),
-  /** @param {{ groups: Group[], hasMore: boolean, ungrouped?: UngroupedFailures }} found @param {{ endpoint?: string }} query */
-  draw({ groups, hasMore, ungrouped }, { endpoint }) {
+  /** @param {{ groups: Group[], next?: number, ungrouped?: UngroupedFailures }} found @param {Record<string, string>} query */
+  draw({ groups, next, ungrouped }, query) {
+    const { endpoint, after } = query;
     const scope = endpoint === undefined ? '' : ' for this endpoint';
-    const noGroups = ungrouped ? '' : nothing('No failures', `Nothing is retrying, dead or parked${scope}.`);
+    const noGroups =
+      ungrouped || after !== undefined ? '' : nothing('No failures', `Nothing is retrying, dead or parked${scope}.`);
     const { inFlight = 0, postponed = 0 } = ungrouped ?? {};
     return [
       groups.length === 0 ? noGroups : table('Failures by cause', COLUMNS, groups.map(row), groups.map(idOf)),
-      hasMore && el('p', { class: 'minor' }, 'Only the largest groups are shown.'),
+      pager('failures', query, next),
       inFlight > 0 && el('p', {}, `Failed events that are being retried now: ${count(inFlight)}`),
       postponed > 0 && el('p', {}, `Failed events that wait for a failing or busy endpoint: ${count(postponed)}`),
     ];
@@ -51,7 +53,11 @@ function row(group) {
       group.count > 1 && example !== pattern && el('div', { class: 'minor error-text' }, `Grouped as: ${pattern}`),
     ),
     state === 'parked'
-      ? el('a', { href: '#inbox' }, count(group.count))
+      ? el(
+          'a',
+          { href: `#inbox?${new URLSearchParams({ consumer: group.consumer, cause: group.cause })}` },
+          count(group.count),
+        )
       : eventsLink(count(group.count), { state, ...filterOf(group) }),
     time(group.oldest),
     button(state === 'retrying' ? 'Retry now' : 'Redrive', { onclick: () => act(group) }),

@@ -1,11 +1,13 @@
 import { button, el, field } from './dom.js';
 import { STATE_LABELS } from './event-parts.js';
+import { exactly } from './format.js';
 import { state } from './state.js';
 
 const TIME_FIELD = /(Before|After)$/;
 
 const LABELS = {
   destination: 'Destination',
+  consumer: 'Consumer',
   endpoint: 'Endpoint',
   state: 'State',
   type: 'Event type',
@@ -84,8 +86,9 @@ export class FilterForm {
   /** @returns {Record<string, string>} times in UTC */
   #read() {
     const given = [...this.#inputs].flatMap(([name, input]) => {
-      const text = input.value.trim();
-      if (text === '') return [];
+      // Whitespace can be part of an id.
+      const text = input.value;
+      if (text.trim() === '') return [];
       return [[name, input.type === 'datetime-local' ? new Date(text).toISOString() : text]];
     });
     return Object.fromEntries(given);
@@ -136,7 +139,8 @@ function inputFor(name) {
 /** Words for a filter, for the sentence that says what a change would reach. */
 export function inWords(filter) {
   const words = Object.entries(filter).map(
-    ([name, value]) => `${LABELS[name]?.toLowerCase() ?? name} ${name === 'includeDiscarded' ? 'included' : value}`,
+    ([name, value]) =>
+      `${LABELS[name]?.toLowerCase() ?? name} ${name === 'includeDiscarded' ? 'included' : exactly(String(value))}`,
   );
   return words.length === 0 ? '' : ` with ${words.join(', ')}`;
 }

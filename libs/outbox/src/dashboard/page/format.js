@@ -24,6 +24,12 @@ export function size(bytes) {
 /** `3 events`, `1 event`. */
 export const several = (number, noun) => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
 
+/** Quotes a text whose outer whitespace would be invisible. */
+export const exactly = (text) => (text === text.trim() ? text : JSON.stringify(text));
+
+export const aggregateName = ({ aggregateType = '?', aggregateId = '?' }) =>
+  `${exactly(aggregateType)} ${exactly(aggregateId)}`;
+
 /** `0.4 s`, `3 min 20 s`, `2 d 4 h`. */
 export function duration(ms) {
   for (const [size, unit, smaller, smallerUnit] of UNITS) {

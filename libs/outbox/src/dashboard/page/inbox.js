@@ -2,10 +2,10 @@ import { get } from './api.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
 import { time } from './event-parts.js';
-import { count, several } from './format.js';
+import { aggregateName, count, several } from './format.js';
 import { openParkedAction } from './parked-action.js';
 import { hiddenPayload } from './payload.js';
-import { facts, nothing, table } from './table.js';
+import { emptyList, facts, nothing, pager, table } from './table.js';
 
 const number = (title) => ({ title, isNumber: true });
 const CONSUMER_COLUMNS = ['Consumer', ...['Processed in 5 min', 'Failing', 'Parked', 'Waiting'].map(number)];
@@ -14,14 +14,15 @@ const PARKED_COLUMNS = ['Id', 'Consumer', 'Event', 'Aggregate', 'Error', number(
 /** What this application consumes. With `heldBy`, the messages that wait behind that one. */
 export const inbox = {
   title: 'Inbox',
-  load: ({ heldBy }, signal) => get('inbox', heldBy === undefined ? {} : { heldBy }, signal),
-  draw: ({ consumers, parked, hasMore }, { heldBy }) => [
-    ...(heldBy === undefined ? everything(consumers, parked) : followersOf(heldBy, parked)),
-    hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
+  filter: { verb: 'Filter', isFolded: true, fields: ['consumer'] },
+  load: (query, signal) => get('inbox', query, signal),
+  draw: ({ consumers, parked, next }, query) => [
+    ...(query.heldBy === undefined ? everything(consumers, parked, query) : followersOf(query.heldBy, parked)),
+    pager('inbox', query, next),
   ],
 };
 
-function everything(consumers, parked) {
+function everything(consumers, parked, query) {
   return [
     consumers.length === 0
       ? nothing(
@@ -38,7 +39,11 @@ function everything(consumers, parked) {
         ),
     el('h3', {}, 'Parked messages'),
     parked.length === 0
-      ? nothing('No message is parked', 'A broker message is parked when its handler has failed too many times.')
+      ? emptyList(
+          query,
+          'No message is parked',
+          'A broker message is parked when its handler has failed too many times.',
+        )
       : parkedTable('Parked messages', parked),
   ];
 }
@@ -93,7 +98,7 @@ function aggregateCell({ id, aggregateType, aggregateId, followers, heldBy }) {
   return el(
     'div',
     {},
-    aggregateId === undefined ? 'Unknown' : `${aggregateType} ${aggregateId}`,
+    aggregateId === undefined ? 'Unknown' : aggregateName({ aggregateType, aggregateId }),
     followers !== undefined &&
       el(
         'div',

@@ -37,14 +37,14 @@ export class LiveView {
     this.stop();
     this.#request = new AbortController();
     const { signal } = this.#request;
-    const { load, draw, restMs } = this.#source;
+    const { load, restMs } = this.#source;
     const startedAt = performance.now();
     this.#timer = window.setTimeout(() => this.#fail('The application has not responded yet.'), LATE_MS);
     let rest = EVERY_MS;
     try {
       const data = await load(signal);
       if (signal.aborted) return;
-      update(this.#content, draw(data));
+      this.show(data);
       this.#loadedAt = new Date();
       rest = restMs?.(performance.now() - startedAt) ?? rest;
       this.#say(rest > EVERY_MS ? 'This list is slow to read, so it is refreshed less often.' : undefined, 'status');
@@ -55,6 +55,11 @@ export class LiveView {
     clearTimeout(this.#timer);
     // A page in the background refreshes when it becomes visible.
     if (restMs) this.#timer = window.setTimeout(() => document.hidden || this.refresh(), rest);
+  }
+
+  /** @param {Data} data */
+  show(data) {
+    update(this.#content, this.#source.draw(data));
   }
 
   stop() {

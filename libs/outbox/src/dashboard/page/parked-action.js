@@ -18,9 +18,14 @@ export function openParkedAction(verb, message) {
     verb,
     isDangerous: !isRedrive,
     fields: isRedrive ? [outOfOrder.field] : [],
-    describe: async (signal) => {
-      const { followers } = await post('inbox/preview', { ids: [id] }, signal);
-      return { lines: [`Message ${id} (${eventType ?? '?'}) ${effect}`, ...followersToRun(followers)] };
+    preview: (signal) => post('inbox/preview', { ids: [id] }, signal),
+    describe: ({ batches, leftOut, followers }) => {
+      const subject = `Message ${id} (${eventType ?? '?'})`;
+      if (batches.length + leftOut === 0) return { isPossible: false, lines: [`${subject} is no longer parked.`] };
+      outOfOrder.offerIf(leftOut > 0);
+      if (isRedrive && leftOut > 0 && !outOfOrder.value())
+        return { isPossible: false, lines: [`${subject} will be left out, because ${whyLeftOut(message)}`] };
+      return { lines: [`${subject} ${effect}`, ...followersToRun(followers)] };
     },
     perform: async (change) => {
       const done = await post(`inbox/${verb.toLowerCase()}`, {
@@ -36,10 +41,13 @@ export function openParkedAction(verb, message) {
   });
 }
 
-function redriveOutcome({ count, leftOut }, { heldBy }) {
+function redriveOutcome({ count, leftOut }, message) {
   if (count > 0) return 'was processed.';
-  if (leftOut === undefined) return 'has failed again and stays parked.';
+  return leftOut === undefined ? 'has failed again and stays parked.' : `was left out, because ${whyLeftOut(message)}`;
+}
+
+function whyLeftOut({ heldBy }) {
   return heldBy === undefined
-    ? 'was left out, because later events of its aggregate may have been applied. To apply it over newer data, redrive it with "Allow out of order".'
-    : `was left out, because it waits behind message ${heldBy}. Redrive that one.`;
+    ? 'later events of its aggregate may have been applied. To apply it over newer data, redrive it with "Allow out of order".'
+    : `it waits behind message ${heldBy}. Redrive that one.`;
 }

@@ -1,4 +1,4 @@
-import { openAction, outOfOrderChoice, repeatsChoice } from './action-dialog.js';
+import { openAction, repairChoices } from './action-dialog.js';
 import { announce, reportFailure } from './announce.js';
 import { post } from './api.js';
 import { button, el, field, update } from './dom.js';
@@ -31,11 +31,11 @@ export const replay = {
     ],
   },
   load: async (query, signal) =>
-    Object.keys(query).some((name) => name !== 'includeDiscarded') && post('replay/preview', filterOf(query), signal),
+    Object.keys(query).some((name) => name !== 'includeDiscarded') && post('replay/count', filterOf(query), signal),
   draw(preview, query) {
     if (!preview)
       return [nothing('Specify at least one condition', 'An empty filter would select every delivered event.')];
-    const { destinations, discarded, refusal } = preview;
+    const { destinations, discarded, refusal, leftOut } = preview;
     if (destinations.length === 0) return [nothing('Nothing matches', whyEmpty(discarded))];
     const rows = destinations.map((one) => [
       one.destination,
@@ -50,6 +50,7 @@ export const replay = {
     ]);
     return [
       refusal && el('p', { class: 'notice' }, `${refusal} Choose a destination.`),
+      leftOut && el('p', { class: 'notice' }, leftOut),
       table('Replay preview', COLUMNS, rows),
     ];
   },
@@ -84,36 +85,30 @@ function stop() {
 
 function openReplay(filter) {
   const pace = el('input', { name: 'perSecond', type: 'number', min: 1, max: 10_000, value: 100, required: true });
-  const outOfOrder = outOfOrderChoice();
-  const repeats = repeatsChoice();
+  const choices = repairChoices();
   openAction({
     title: 'Replay delivered events',
     verb: 'Replay',
     isDangerous: true,
-    fields: [field('Events per second', pace), outOfOrder.field, repeats.field],
-    describe: async (signal) => {
-      const preview = await post('replay/preview', filter, signal);
-      const { destinations, selection } = preview;
-      const total = sum(destinations);
+    fields: [field('Events per second', pace), ...choices.fields],
+    preview: (signal) => post('replay/preview', filter, signal),
+    describe: (preview) => {
+      const { count: total, isPossible, warning, request } = choices.applyTo(preview);
       return {
-        total,
-        selection,
-        warning: [preview.repeats, preview.leftOut, preview.warning].filter(Boolean).join(' '),
-        isPossible: total > 0,
+        isPossible,
+        request: { ...preview.selection, ...request },
+        warning: [warning, preview.olderData, preview.warning].filter(Boolean).join(' '),
         lines: [
-          el('p', {}, 'This sends ', el('strong', {}, several(total, 'event')), ` again${inWords(filter)}:`),
-          ...destinations.map((one) => `${one.destination}: ${count(one.count)}`),
+          el('p', {}, 'This sends ', el('strong', {}, several(total, 'event')), ` again${inWords(filter)}.`),
+          preview.effect,
         ],
       };
     },
     perform: async (change, described) => {
       const { replay: run, leftOut = '' } = await post('replay', {
-        ...described.selection,
+        ...described.request,
         ...change,
-        atMost: described.total,
         perSecond: Number(pace.value),
-        allowOutOfOrder: outOfOrder.value(),
-        allowRepeats: repeats.value(),
       });
       // Clears the preview, which would offer the same events again.
       if (location.hash.startsWith('#replay')) location.hash = 'replay';
@@ -124,8 +119,4 @@ function openReplay(filter) {
       return `${said} ${leftOut}`.trim();
     },
   });
-}
-
-function sum(destinations) {
-  return destinations.reduce((all, one) => all + one.count, 0);
 }

@@ -1,4 +1,4 @@
-import { ago, count, duration, moment, several, size } from './format.js';
+import { aggregateName, ago, count, duration, moment, several, size } from './format.js';
 import { WORST_FIRST } from './signs.js';
 
 /** The one sentence that whoever is on call reads first. */
@@ -80,8 +80,8 @@ function cause(destination) {
 }
 
 function blockage({ heldBy, followers, aggregateType, aggregateId }) {
-  const aggregate = aggregateId === undefined ? 'its aggregate' : `${aggregateType} ${aggregateId}`;
-  return `Dead letter ${heldBy.eventId} blocks ${several(followers, 'later event')} of ${aggregate}. Redrive or discard it, or release the aggregate.`;
+  const aggregate = aggregateId === undefined ? 'its aggregate' : aggregateName({ aggregateType, aggregateId });
+  return `Dead letter ${heldBy.id} blocks ${several(followers, 'later event')} of ${aggregate}. Redrive or discard it, or release the aggregate.`;
 }
 
 /** The line of a confirmation about the messages that wait behind the selected ones, if there are any. */

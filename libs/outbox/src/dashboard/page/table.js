@@ -49,7 +49,14 @@ export function nothing(title, text) {
   return el('div', { class: 'nothing' }, el('p', {}, el('strong', {}, title)), el('p', {}, text));
 }
 
-/** @param {string} [next] the cursor of the next page */
+/** Says why a list has no rows. `title` and `text` are for its first page without a filter. */
+export function emptyList({ after, ...filter }, title, text) {
+  if (after !== undefined) return nothing('This page is empty', 'Earlier pages may still have entries.');
+  if (Object.keys(filter).length > 0) return nothing('Nothing matches', 'No entry matches the filter.');
+  return nothing(title, text);
+}
+
+/** @param {string} tab @param {Record<string, string>} query @param {string | number} [next] the cursor of the next page */
 export function pager(tab, { after, ...filter }, next) {
   const link = (text, query) => el('a', { href: `#${tab}?${new URLSearchParams(query)}` }, text);
   return el(

@@ -252,6 +252,22 @@ export class DeadLetterService {
     return this.overtaken.among(await this.store.passable(filter));
   }
 
+  /** @internal Whether a match is ordered and holds nothing back, so that its receiver may refuse it as stale. */
+  async mayBeStale(filter: DeadLetterFilter): Promise<boolean> {
+    return (await this.store.passable(filter)).length > 0;
+  }
+
+  /** @internal The `ids` of the matches that a redrive would change, oldest first, and those that it would leave out. */
+  async planRedrive(
+    filter: DeadLetterFilter,
+    { allowOutOfOrder }: OrderOptions = {},
+  ): Promise<{ readonly ids: readonly string[]; readonly overtaken: readonly OvertakenEvent[] }> {
+    const ids = await this.ids(filter);
+    const overtaken = allowOutOfOrder ? [] : await this.findOvertaken(filter);
+    const leftOut = new Set(overtaken.map(({ id }) => id));
+    return { ids: ids.filter((id) => !leftOut.has(id)), overtaken };
+  }
+
   /** @internal Why a redrive of the matches would be refused without `allowRepeats`, if it would. */
   describeRepeats(filter: DeadLetterFilter, options: RepeatOptions): Promise<string | undefined> {
     return this.window.describeRepeats(options, (processed, windowMs) => [

@@ -3,6 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
+import { archiveDiscarded, DISCARDED_COLUMNS } from '../archive-discarded.sql.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { isBeyondRecords } from '../dedupe-window.sql.js';
 import { countFollowers } from '../delivery-state.sql.js';
@@ -120,10 +121,9 @@ export function discardDeadLettersSql(names: OutboxNames): string {
   ${selectedForChange(names, p)}
 ), changed as (
   delete from ${names.delivery} d using selected s where d.id = s.id and d.status = ${DEAD}
-  returning d.id, d.event_id, d.destination, d.attempts, d.history
+  returning ${DISCARDED_COLUMNS}
 ), kept as (
-  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
-  select id, event_id, destination, attempts, history, (select at from operation), 'discarded' from changed
+  ${archiveDiscarded(names, 'changed', '(select at from operation)')}
 ), ${recordDeliveries(names, 'discard', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }

@@ -33,6 +33,20 @@ export async function listHolders(store: Pick<FailedMessageStore, 'holds' | 'lis
   return { holders: messages.map(toListed), total };
 }
 
+/** Drops the holders that are known to be of another aggregate. Undefined if none is left. */
+export function holdersOf(
+  aggregate: Partial<Pick<ListedMessage, 'aggregateType' | 'aggregateId'>>,
+  { holders, total }: Holders,
+): Holders | undefined {
+  const kept = holders.filter((holder) =>
+    (['aggregateType', 'aggregateId'] as const).every(
+      (key) => aggregate[key] === undefined || holder[key] === undefined || holder[key] === aggregate[key],
+    ),
+  );
+  const left = total - (holders.length - kept.length);
+  return left === 0 ? undefined : { holders: kept, total: left };
+}
+
 /** What a holder blocks, as a sentence without its period. */
 export function describeBlockage({ id, consumer, followers, aggregateType, aggregateId }: ListedMessage): string {
   const aggregate = aggregateId === undefined ? 'its aggregate' : `${aggregateType} ${aggregateId}`;

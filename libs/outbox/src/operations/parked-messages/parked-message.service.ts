@@ -21,6 +21,7 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { peekMessage } from '../../formats/read-message.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation, OperationRange } from '../audit/operation-log.service.js';
+import { findLeftOut } from './left-out.js';
 import { type Holders, listHolders } from './listed-messages.js';
 import { type RedriveResult, RedriveRun } from './redrive-run.js';
 
@@ -47,10 +48,10 @@ export class ParkedMessageService {
    * Lists parked messages, oldest first.
    *
    * @param filter with a `limit` of 1 to 10,000; default 100. With `heldBy`, the id of a parked message, it selects the
-   *   messages that wait behind that one.
+   *   messages that wait behind that one. `after` is the last id of the previous page.
    */
   async list(
-    filter: ParkedMessageFilter & { readonly limit?: number; readonly heldBy?: string } = {},
+    filter: ParkedMessageFilter & { readonly limit?: number; readonly heldBy?: string; readonly after?: string } = {},
   ): Promise<readonly ParkedMessage[]> {
     return this.store.list(filter, wholeNumber('limit', filter.limit, 100, 1, 10_000));
   }
@@ -68,6 +69,12 @@ export class ParkedMessageService {
   /** @internal How many other messages get their turn when these are redriven, discarded or released. */
   countFollowers(ids: readonly string[]): Promise<number> {
     return this.store.holds.countFollowers(ids);
+  }
+
+  /** @internal Those of these messages that a redrive leaves out without `allowOutOfOrder`. */
+  async findLeftOut(ids: readonly string[]): Promise<readonly string[]> {
+    const { behind, passed } = await findLeftOut(this.store, ids, this.handlers);
+    return [...behind, ...passed];
   }
 
   /** The body of a parked message as text, with the sensitive fields of its handler's class masked. */

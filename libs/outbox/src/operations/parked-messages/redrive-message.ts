@@ -6,6 +6,7 @@ import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.j
 import type { HoldStore, RedrivenMessage } from '../../brokers/shared/parking/hold-store.js';
 import type { ParkedMessage } from '../../brokers/shared/parking/parked-rows.js';
 import { throwStopped } from '../../brokers/shared/retry-loop.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { allowedOutOfOrder, HeldEventError, STALE_STEP } from '../../core/event/out-of-order.js';
 import { type ApplyEvent, applyWith } from '../../core/inbox/apply-event.js';
@@ -68,8 +69,7 @@ export async function redriveMessage(
   allowOutOfOrder: boolean,
 ): Promise<RedriveOutcome> {
   const { handlers } = services;
-  const uncommitted = readUncommitted(parked);
-  const candidates = uncommitted ? routesFor(parked, handlers) : candidatesFor(parked, handlers);
+  const candidates = handlersFor(parked, handlers);
   if (candidates.length === 0) throw new NoHandlerError(parked);
   let isIgnoredByAll = true;
   for (const candidate of candidates) {
@@ -168,10 +168,18 @@ function applyInItsPlace(parked: RedrivenMessage, holds: HoldStore): ApplyEvent 
       const place = await holds.lock(manager, parked, digest);
       if (place === undefined) throw new GoneError();
       if (place.isBehind) throw new HeldEventError();
-      if (!place.isInLine && digest !== undefined && event.sequence === undefined && handler.onStale !== 'apply')
+      if (!place.isInLine && digest !== undefined && mayHaveBeenPassed(handler, event))
         throw new HeldEventError(`later events of its aggregate may have been applied. ${STALE_STEP}`);
     },
   }));
+}
+
+/** For an ordered event that is in no line. */
+export function mayHaveBeenPassed(
+  { onStale }: Partial<Pick<GuardedHandler, 'onStale'>>,
+  { sequence }: ReceivedEvent,
+): boolean {
+  return sequence === undefined && onStale !== 'apply';
 }
 
 export function leaveOut({ consumer, id }: ParkedMessage, { message }: HeldEventError): 'left out' {
@@ -194,7 +202,12 @@ function parkedAsSender(
   };
 }
 
-/** Finds the handlers to try. A message parked without a type may be readable now, so any handler may fit. */
+/** Finds the handlers to try. */
+export function handlersFor(parked: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
+  return readUncommitted(parked) ? routesFor(parked, handlers) : candidatesFor(parked, handlers);
+}
+
+/** A message parked without a type may be readable now, so any handler may fit. */
 function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
   const own = handlers.all.filter(({ method, handler }) => method.subscription && handler.consumer === consumer);
   const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);

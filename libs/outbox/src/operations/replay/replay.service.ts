@@ -27,11 +27,17 @@ import { readRunSql, stopRunsSql, writeRunSql } from './replay-progress.sql.js';
 
 const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
 const DEFAULT_AT_MOST = 100_000;
-const MAX_AT_MOST = 1_000_000;
+export const MAX_AT_MOST = 1_000_000;
 const QUEUED_AT_ONCE = 500;
+const MOST_NAMED = 5;
+
+/** What every confirmation of a replay says. */
+export const REPLAY_EFFECT =
+  'A receiver without an inbox, or a listener with "transaction: false", applies each event again.';
 
 /** Selects delivered events. All given conditions must hold. */
 export interface ReplayFilter {
+  /** Required for a replay if events of several destinations match. */
   readonly destination?: string;
   readonly eventIds?: readonly string[];
   readonly type?: string;
@@ -82,7 +88,8 @@ interface NeverHad {
   readonly hasOthers: boolean;
 }
 
-interface ReplayedDelivery extends EventAtDestination {
+/** @internal */
+export interface ReplayedDelivery extends EventAtDestination {
   readonly aggregateType: string;
   readonly aggregateId: string;
   readonly isOrdered: boolean;
@@ -99,6 +106,8 @@ export interface ReplayOptions extends OrderOptions, RepeatOptions {
   readonly atMost?: number;
   /** @internal From a `ReplayPlan`. */
   readonly exceptIds?: readonly string[];
+  /** @internal The event ids that an operator has confirmed. */
+  readonly confirmedIds?: readonly string[];
   /** @internal Lets every process read the replay's `progress()` and `stop()` it. */
   readonly isWatched?: boolean;
   /** Called after each batch with the queued and total counts. */
@@ -135,20 +144,14 @@ export class ReplayService {
     return this.count(checkFilter('preview', filter, FILTER), {});
   }
 
-  /**
-   * @internal The preview for an operator. Some destinations repeat their work for a duplicate, so an operator's replay goes to
-   * only one.
-   */
+  /** @internal The preview for an operator. */
   async plan(given: ReplayFilter, options: ReplayOptions = {}): Promise<ReplayPlan> {
     const checked = checkFilter('preview', given, FILTER);
     const matched = await this.count(checked, options);
     const [only] = matched;
     const plan = { destinations: matched, overtaken: [], filter: checked, exceptIds: [] };
     if (only === undefined) return plan;
-    if (matched.length > 1) {
-      const refusal = `Events of ${matched.length} destinations match, and one without an inbox would repeat its work, such as sending a mail.`;
-      return { ...plan, refusal };
-    }
+    if (matched.length > 1) return { ...plan, refusal: severalDestinations(matched.length) };
     const emittedBefore = new Date(new Date(only.newest).getTime() + 1);
     const filter = { ...checked, destination: only.destination, emittedBefore };
     // An open transaction can still commit an earlier event. The filter of an earlier plan has been waited for.
@@ -164,6 +167,43 @@ export class ReplayService {
       filter,
       exceptIds: pinned.exceptIds,
     };
+  }
+
+  /**
+   * @internal The deliveries that the filter selects, in the order in which they are queued.
+   * @throws ConfigurationError for more than `atMost`, or for several destinations.
+   */
+  async select(filter: ReplayFilter, options: ReplayOptions): Promise<readonly ReplayedDelivery[]> {
+    const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
+    const values = sql.SELECT_REPLAYED.values(filter, {
+      ...selectionOf(filter, options),
+      limit: atMost + 1,
+      optOuts: this.optOuts,
+    });
+    const selected = await queryRows<ReplayedDelivery>(this.client, sql.selectReplayedSql(this.names), values);
+    const names = [...new Set(selected.map(({ destination }) => destination))].sort();
+    if (names.length > 1) {
+      throw new ConfigurationError(
+        `${severalDestinations(names.length)} Nothing was queued. Set "destination" to one of: ${names.join(', ')}.`,
+      );
+    }
+    if (selected.length > atMost) {
+      throw new ConfigurationError(
+        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
+      );
+    }
+    return selected;
+  }
+
+  /** @internal The warning for ordered aggregates whose newest event is not among the selected ones. Reads the whole log. */
+  async warnOfOlderData(selected: readonly ReplayedDelivery[]): Promise<string | undefined> {
+    const ordered = selected.filter(({ isOrdered }) => isOrdered);
+    const lastOfEach = new Map(ordered.map((one) => [JSON.stringify([one.aggregateType, one.aggregateId]), one]));
+    const older = await this.overtaken.among([...lastOfEach.values()]);
+    if (older.length === 0) return undefined;
+    const names = older.slice(0, MOST_NAMED).map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`);
+    const more = older.length > MOST_NAMED ? ` and ${older.length - MOST_NAMED} more` : '';
+    return `Warning: the replayed events of ${names.join(', ')}${more} arrive after newer ones, so a receiver without an inbox ends with older data. To avoid that, also select the later events of each aggregate.`;
   }
 
   /** @internal The latest replay with `isWatched`, in whichever process. */
@@ -193,8 +233,8 @@ export class ReplayService {
    *
    * @returns the number of queued deliveries. Undelivered events and dead letters are skipped, and so is a discarded
    * event that a newer one of its aggregate has passed, unless `allowOutOfOrder` is set.
-   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, more than `atMost` matches,
-   * events that could be applied twice without `allowRepeats`, or a change without a name or a reason.
+   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, events of several destinations,
+   * more than `atMost` matches, events that could be applied twice without `allowRepeats`, or a change without a name or a reason.
    */
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
     const checked = checkFilter('replay', filter, FILTER);
@@ -206,24 +246,14 @@ export class ReplayService {
       allowRepeats: 'boolean',
       dedupeWindowMs: true,
       exceptIds: 'opaque',
+      confirmedIds: 'opaque',
       isWatched: 'boolean',
       onLeftOut: true,
       onProgress: true,
       signal: 'opaque',
     });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
-    const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
-    const values = sql.SELECT_REPLAYED.values(checked, {
-      ...selectionOf(checked, options),
-      limit: atMost + 1,
-      optOuts: this.optOuts,
-    });
-    const selected = await queryRows<ReplayedDelivery>(this.client, sql.selectReplayedSql(this.names), values);
-    if (selected.length > atMost) {
-      throw new ConfigurationError(
-        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
-      );
-    }
+    const selected = await this.select(checked, options);
     const repeats = await this.describeRepeats(checked, options);
     if (repeats !== undefined) {
       throw new ConfigurationError(`${repeats} Nothing was queued. Select later events, or set "allowRepeats".`);
@@ -231,7 +261,8 @@ export class ReplayService {
     const overtaken = await this.findOvertaken(checked, options);
     reportLeftOut(overtaken, options);
     const leftOut = new Set(overtaken.map(keyOf));
-    const sent = selected.filter((one) => !leftOut.has(keyOf(one)));
+    const confirmed = options.confirmedIds && new Set(options.confirmedIds);
+    const sent = selected.filter((one) => !leftOut.has(keyOf(one)) && (confirmed?.has(one.eventId) ?? true));
     return sent.length === 0 ? 0 : this.queueAll(sent, checked, change, { ...options, perSecond });
   }
 
@@ -319,6 +350,10 @@ export class ReplayService {
     const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names, entry), values);
     return Number(rows[0]?.queued);
   }
+}
+
+function severalDestinations(count: number): string {
+  return `Events of ${count} destinations match, and one without an inbox would repeat its work, such as sending a mail.`;
 }
 
 function selectionOf(

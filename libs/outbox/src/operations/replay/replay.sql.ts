@@ -96,25 +96,24 @@ order by ${emitOrder('e')} limit ${SELECT_REPLAYED.placeholders.limit}`;
  * Queues events again. Every delivery gets a new id, because ids determine the order of an aggregate. A kept delivery is reused
  * with its fencing token reset, so that the dispatcher that finalized it cannot do so again. Locks the kept and archived
  * deliveries. Must not run while an erasure is open.
+ * The delivery of an event that was not discarded gets a `done_at`, which records that the destination has had it.
  * Returns `queued`, which omits events that were deleted or queued again since they were selected.
  */
 export function queueReplayedSql(names: OutboxNames, entry: { readonly mayList: boolean }): string {
   const p = QUEUE_REPLAYED.placeholders;
-  const insert = insertDeliveries(
-    names,
-    {
-      event_id: 'a.event_id',
-      destination: 'a.destination',
-      ordering_key: 'a.ordering_key',
-      payload_bytes: 'a.payload_bytes',
-      redrives: p.operation,
-      allows_out_of_order: p.allowOutOfOrder,
-      history: `jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${p.by}))`,
-    },
-    'd',
-  );
+  const columns = {
+    event_id: 'a.event_id',
+    destination: 'a.destination',
+    ordering_key: 'a.ordering_key',
+    payload_bytes: 'a.payload_bytes',
+    done_at: 'a.done_at',
+    redrives: p.operation,
+    allows_out_of_order: p.allowOutOfOrder,
+    history: `jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${p.by}))`,
+  };
   return `with asked as materialized (
-  select a.*, coalesce(octet_length(e.payload::text), 0) as payload_bytes
+  select a.*, coalesce(octet_length(e.payload::text), 0) as payload_bytes,
+    case when not ${wasDiscarded(names, 'e', 'a.destination')} then clock_timestamp() end as done_at
   from unnest(${p.eventIds}, ${p.destinations}, ${p.orderingKeys}) with ordinality
     as a(event_id, destination, ordering_key, place)
   join ${names.event} e on e.id = a.event_id
@@ -122,11 +121,11 @@ export function queueReplayedSql(names: OutboxNames, entry: { readonly mayList: 
   delete from ${names.archive} r using asked a
   where r.event_id = a.event_id and r.destination = a.destination and ${isArchivedDelivery('r')}
 ), queued as (
-  ${insert}
+  ${insertDeliveries(names, columns, 'd')}
   from asked a order by a.place
   on conflict (event_id, destination) do update
   set id = default, ordering_key = excluded.ordering_key, lane = excluded.lane, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
-    created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
+    created_at = excluded.created_at, done_at = excluded.done_at, lease_owner = null, lease_until = null, lease_version = 0,
     redriven_at = clock_timestamp(), is_checked = false, failed_at = null, receiver = null, is_postponed = false,
     allows_out_of_order = excluded.allows_out_of_order, last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}

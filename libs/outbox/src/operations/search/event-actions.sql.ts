@@ -5,12 +5,17 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_READY, IS_UNORDERED } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { archiveDiscarded, DISCARDED_COLUMNS } from '../archive-discarded.sql.js';
 import { AUDIT_TYPES, operationId, recordDeliveries, recordOperation } from '../audit/record-operation.js';
 import { countFollowers, IS_IN_FLIGHT, isRetrying, queueState } from '../delivery-state.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const COUNT_RETRYING = filterParameters(RETRY_FILTER, {});
-export const RETRY_NOW = filterParameters(RETRY_FILTER, { ...AUDIT_TYPES, spacingMs: 'float8' });
+export const RETRY_NOW = filterParameters(RETRY_FILTER, {
+  ...AUDIT_TYPES,
+  spacingMs: 'float8',
+  confirmedIds: 'bigint[]',
+});
 export const CANCEL_EVENT = namedParameters({ eventId: 'uuid', ...AUDIT_TYPES });
 export const COUNT_PENDING = filterParameters(PENDING_FILTER, {});
 export const DISCARD_PENDING = filterParameters(PENDING_FILTER, {
@@ -50,21 +55,28 @@ export function countRetryingSql(names: OutboxNames): string {
   return `select count(*)::int as total ${retrying(names)}`;
 }
 
+/** The ids of what `retryNowSql` would change. Locks nothing. */
+export function listRetryingSql(names: OutboxNames): string {
+  return `select d.id::text ${retrying(names)} order by d.id`;
+}
+
 /**
  * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog.
  * With `spacingMs`, each gets its own time, and so does each postponed one, which a closing circuit breaker would release at once.
- * Locks the deliveries, and skips those that a dispatcher is claiming.
+ * `confirmedIds` is null, or has the ids that an operator has confirmed. Locks the deliveries, and skips those that a dispatcher is claiming.
  * One row for each destination; none if nothing is retrying.
  */
 export function retryNowSql(names: OutboxNames): string {
   const firstDue = (kind: string): string => `(select d.available_at from ${names.delivery} d
     where d.destination = s.destination and ${kind} order by d.available_at, d.id limit 1)`;
+  const { confirmedIds } = RETRY_NOW.placeholders;
   const isPaced = `${RETRY_NOW.placeholders.spacingMs} > 0`;
   const isPostponed = `d.status = ${PENDING} and d.is_postponed and not ${IS_IN_FLIGHT}`;
   const front = `case when ${RETRY_NOW.placeholders.eventId} is not null
     then least(${firstDue(IS_UNORDERED)}, ${firstDue(IS_READY)}) - interval '1 microsecond' end`;
   return `with ${operationId(names)}, selected as materialized (
-  select d.id, d.destination, d.available_at ${retrying(names, `${isPaced} and ${isPostponed}`)} for update of d skip locked
+  select d.id, d.destination, d.available_at ${retrying(names, `${isPaced} and ${isPostponed}`)}
+    and (${confirmedIds} is null or d.id = any (${confirmedIds})) for update of d skip locked
 ), spaced as (
   select id, destination,
     now() + (row_number() over (order by available_at, id) - 1) * ${RETRY_NOW.placeholders.spacingMs} * interval '1 millisecond' as due_at
@@ -121,11 +133,10 @@ export function discardPendingSql(names: OutboxNames): string {
   where d.id = any (array(select id from chosen)) and d.status = ${PENDING} and not ${IS_IN_FLIGHT}
   for update skip locked
 ), changed as (
-  delete from ${names.delivery} where id = any (array(select id from locked))
-  returning id, event_id, destination, attempts, history
+  delete from ${names.delivery} d where id = any (array(select id from locked))
+  returning ${DISCARDED_COLUMNS}
 ), archived as (
-  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
-  select id, event_id, destination, attempts, history, (select at from operation), 'discarded' from changed
+  ${archiveDiscarded(names, 'changed', '(select at from operation)')}
 ), ${recordDeliveries(names, 'discard-pending', p)}
 select count(*)::int as discarded, coalesce(json_agg(distinct destination), '[]')::text as destinations,
   ((select count(*) from matching where not is_free) + (select count(*) from chosen) - count(*))::int as in_flight,

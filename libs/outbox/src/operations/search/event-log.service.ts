@@ -198,6 +198,12 @@ export class EventLogService {
     return Number((await this.client.query(sql.countRetryingSql(this.names), values)).rows[0]?.total);
   }
 
+  /** @internal As `countRetrying`, with the ids for `confirmedIds`. */
+  async findRetrying(filter: RetryFilter): Promise<readonly string[]> {
+    const values = sql.COUNT_RETRYING.values(checkFilter('countRetrying', filter, RETRY_FILTER), {});
+    return (await this.client.query(sql.listRetryingSql(this.names), values)).rows.map(({ id }) => String(id));
+  }
+
   /**
    * Ends the backoff of retrying deliveries. An open circuit breaker that holds a selected delivery gets its probe at once,
    * even during a `Retry-After`. Attempt counts, order and an operator's pause still apply.
@@ -209,14 +215,15 @@ export class EventLogService {
   async retryNow(
     filter: RetryFilter,
     change: ManualChange,
-    options: { readonly perSecond?: number } = {},
+    options: { readonly perSecond?: number } & Confirmed = {},
   ): Promise<number> {
     checkChange('retryNow', change);
-    checkOptions('retryNow()', options, { perSecond: true });
+    checkOptions('retryNow()', options, { perSecond: true, confirmedIds: 'opaque' });
     const checked = checkFilter('retryNow', filter, RETRY_FILTER);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
-    const values = sql.RETRY_NOW.values(checked, { ...auditValues(change, checked), spacingMs });
+    const { confirmedIds } = options;
+    const values = sql.RETRY_NOW.values(checked, { ...auditValues(change, checked), spacingMs, confirmedIds });
     const { count, destinations } = changedIn((await this.client.query(sql.retryNowSql(this.names), values)).rows);
     const probed = await this.probeNow(checked, change, { isRecorded: count > 0 });
     for (const destination of new Set([...destinations, ...probed])) this.emitted.announce(destination);

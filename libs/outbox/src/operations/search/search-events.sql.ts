@@ -191,7 +191,7 @@ function delivery(names: OutboxNames): string {
     'history', case when d.id is not null then coalesce(d.history, '[]') else a.history end,
     'isPostponed', case when d.is_postponed and ${queueState(names)} = 'pending' then true end,
     'nextAttemptAt', case when not d.is_postponed and ${queueState(names)} in ('pending', 'retrying') then d.available_at end,
-    'finishedAt', coalesce(d.done_at, a.done_at),
+    'finishedAt', case when d.status = ${DONE} then d.done_at else a.done_at end,
     'waitsBehind', (select h.event_id from ${names.delivery} h
       where ${isIdle} and h.id = ${headOf(names, 'd.ordering_key', 'd.destination')} and h.id < d.id),
     'heldBecause', (select case when s.paused_at is not null then concat('paused by ', s.paused_by, ': ', s.pause_reason)

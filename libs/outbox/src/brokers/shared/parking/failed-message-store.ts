@@ -145,12 +145,12 @@ export class FailedMessageStore {
     await this.query(queries.removeMessageSql, [consumer, messageId]);
   }
 
-  /** @param filter with `heldBy`, it selects the messages that wait behind that one. */
+  /** @param filter with `heldBy`, it selects the messages that wait behind that one. `after` is the last id of the previous page. */
   async list(
-    filter: ParkedMessageFilter & { readonly heldBy?: string | undefined },
+    filter: ParkedMessageFilter & { readonly heldBy?: string | undefined; readonly after?: string | undefined },
     limit: number,
   ): Promise<readonly ParkedMessage[]> {
-    const values = [...(await this.filterValues(filter)), limit];
+    const values = [...(await this.filterValues(filter)), limit, filter.after ?? '0'];
     const rows = await (filter.heldBy === undefined
       ? this.query(queries.listParkedSql, values)
       : this.query(queries.listFollowersSql, [...values, filter.heldBy]));

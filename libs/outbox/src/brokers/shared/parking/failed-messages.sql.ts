@@ -71,16 +71,16 @@ function isFollower(names: InboxNames, on: Dialect): string {
   return `case when f.hold = 'waits' then ${isBehind(names, on)} else false end`;
 }
 
-/** Parked messages, oldest first. $1 and $2 as in `selected`, $3 most rows. Locks nothing. */
+/** Parked messages, oldest first. $1 and $2 as in `selected`, $3 most rows, $4 the id that they follow. Locks nothing. */
 export function listParkedSql(names: InboxNames, on: Dialect = POSTGRES): string {
   return withHolders(
     names,
     on,
-    `select * from ${names.failed} f where ${selected(on, isFollower(names, on))} order by id limit $3`,
+    `select * from ${names.failed} f where ${selected(on, isFollower(names, on))} and f.id > $4::bigint order by id limit $3`,
   );
 }
 
-/** The messages behind the parked message $4, in their order. Otherwise like `listParkedSql`. */
+/** The messages behind the parked message $5, in their order. Otherwise like `listParkedSql`. */
 export function listFollowersSql(names: InboxNames, on: Dialect = POSTGRES): string {
   const { failed } = names;
   return withHolders(
@@ -88,7 +88,8 @@ export function listFollowersSql(names: InboxNames, on: Dialect = POSTGRES): str
     on,
     `select f.* from ${failed} holder
   join ${failed} f on f.consumer_name = holder.consumer_name and f.aggregate_digest = holder.aggregate_digest and f.id > holder.id
-  where holder.id = $4 and holder.hold is not null and f.hold is not null and ${selected(on, 'false')} order by f.id limit $3`,
+  where holder.id = $5 and holder.hold is not null and f.hold is not null and ${selected(on, 'false')} and f.id > $4::bigint
+  order by f.id limit $3`,
   );
 }
 
