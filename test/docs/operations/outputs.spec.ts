@@ -25,6 +25,8 @@ const examples = codeBlocks('sh').flatMap((block) => {
 const PREPARATIONS: Record<string, (shop: Shop) => Promise<unknown>> = {
   [RECOVERY]: (shop) => shop.repairAndDeliver(),
   'Audit log': (shop) => run(shop, "npx outbox pause mail --reason 'quota exceeded' --by on-call --yes"),
+  // The replay would follow the newer events of the backlog, and warn about that.
+  Replay: (shop) => run(shop, "npx outbox events discard --destination search --reason 'rebuilt' --yes"),
   'With another tool': ({ database }) => database.query('drop schema public cascade; create schema public'),
   'Logical replication and blue/green upgrades': ({ database }) =>
     database.query("select setval(pg_get_serial_sequence('outbox_delivery', 'id'), 1)"),

@@ -203,7 +203,7 @@ export class ReplayService {
     if (older.length === 0) return undefined;
     const names = older.slice(0, MOST_NAMED).map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`);
     const more = older.length > MOST_NAMED ? ` and ${older.length - MOST_NAMED} more` : '';
-    return `Warning: the replayed events of ${names.join(', ')}${more} arrive after newer ones, so a receiver without an inbox ends with older data. To avoid that, also select the later events of each aggregate.`;
+    return `Warning: the replayed events of ${names.join(', ')}${more} arrive after newer ones, so a receiver without an inbox ends with older data. To avoid that, also select the later events of each aggregate, once they are delivered.`;
   }
 
   /** @internal The latest replay with `isWatched`, in whichever process. */
