@@ -78,7 +78,7 @@ function openRelease({ destination, aggregateType, aggregateId, followers, heldB
         `${several(followers, 'event')} of ${name} will be delivered to ${destination}, in order.`,
         heldBy.isDeferred
           ? `The deferred event ${heldBy.eventId} is still retried, and arrives out of order.`
-          : `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive or discard it instead.`,
+          : `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive it now instead.`,
       ],
     }),
     perform: async (change) => {

@@ -4,7 +4,7 @@ import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
 import { openParkedRedrive, openRetry } from './event-actions.js';
 import { endpointLink, eventsLink, stateTag, time } from './event-parts.js';
-import { count } from './format.js';
+import { count, several } from './format.js';
 import { nothing, pager, table } from './table.js';
 
 /** @import { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js' */
@@ -50,6 +50,9 @@ function row(group) {
       'div',
       {},
       el('div', { class: 'error-text' }, example || 'No error was kept.'),
+      state !== 'parked' &&
+        group.followers !== undefined &&
+        el('div', { class: 'minor' }, `Held back: ${several(group.followers, 'later event')}`),
       group.count > 1 && example !== pattern && el('div', { class: 'minor error-text' }, `Grouped as: ${pattern}`),
     ),
     state === 'parked'

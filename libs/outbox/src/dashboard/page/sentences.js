@@ -44,8 +44,9 @@ export function countDead(destinations) {
 /** Why a destination is in its state, and what to do. */
 export function because(destination) {
   const { status, endpointsReason, unconfiguredReason, blockedReason, blockedKey, lastError } = destination;
-  const text = cause(destination);
-  const added = [endpointsReason, unconfiguredReason, blockedKey ? undefined : blockedReason].filter(
+  // The health check's sentence about a blocked aggregate names a command, for which the page has a tab.
+  const text = cause({ ...destination, reasons: destination.reasons.filter((reason) => reason !== blockedReason) });
+  const added = [endpointsReason, unconfiguredReason, blockedReason && blockage(blockedKey)].filter(
     (reason) => reason !== undefined && !text.includes(reason),
   );
   const showsError = lastError !== undefined && status !== 'unreachable' && status !== 'undecided';
@@ -71,7 +72,7 @@ function cause(destination) {
     case 'stopped':
       return `${several(pending + expiredLeases, 'event')} to deliver, but none is being claimed; ${last}. Check that a dispatcher is running. With a cron schedule or drain(), see "Health between runs" in docs/guides/dispatching.md.`;
     case 'lagging':
-      if (destination.blockedKey !== undefined) return blockage(destination.blockedKey);
+      if (destination.blockedReason !== undefined) return `${destination.reasons.join('; ')}.`;
       return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;
     default:
       if (pending + processing === 0) return `The queue is empty; ${last}.`;
@@ -79,9 +80,14 @@ function cause(destination) {
   }
 }
 
-function blockage({ heldBy, followers, aggregateType, aggregateId }) {
-  const aggregate = aggregateId === undefined ? 'its aggregate' : aggregateName({ aggregateType, aggregateId });
-  return `Dead letter ${heldBy.id} blocks ${several(followers, 'later event')} of ${aggregate}. Redrive or discard it, or release the aggregate.`;
+/** Without its period. There is no key if the role may not read the event log. */
+function blockage(key) {
+  if (key === undefined) return 'A failed event blocks the later ones of its aggregate. Fix the cause first';
+  const { heldBy, followers, aggregateId } = key;
+  const blocked = `${several(followers, 'later event')} of ${aggregateId === undefined ? 'its aggregate' : aggregateName(key)}`;
+  return heldBy.state === 'dead'
+    ? `Dead letter ${heldBy.id} blocks ${blocked}. Fix the cause, and then redrive it`
+    : `Event ${heldBy.eventId} blocks ${blocked}, and is still retried. Fix the cause, or deploy the receiver if it does not know the event yet`;
 }
 
 /** The line of a confirmation about the messages that wait behind the selected ones, if there are any. */

@@ -11,6 +11,7 @@ interface DeliveryColumns {
   readonly payload_bytes: string;
   readonly redrives?: string;
   readonly history?: string;
+  readonly done_at?: string;
   readonly allows_out_of_order?: string;
 }
 
