@@ -11,7 +11,7 @@ import {
 import { RabbitmqTransport, type RabbitmqTransportOptions } from 'nestjs-transactional-outbox/rabbitmq';
 import { describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
-import { inboxController, publish, startConsumer } from '../settlement/consumer.js';
+import { inboxController, on, publish, startConsumer } from '../settlement/consumer.js';
 import { openGolevelup, openRabbitmq } from '../settlement/queues.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
 import { closedAfterTest } from '../shared/server-harness.js';
@@ -129,6 +129,24 @@ describe.skipIf(rabbitmq.mayLack)('Nest packets on RabbitMQ', () => {
     await expect.poll(() => received).toContainEqual(expect.objectContaining({ aggregateId: 'b' }));
     open(true);
     await expect.poll(() => received.map(({ payload }) => payload)).toEqual([2, 0, 1]);
+  });
+
+  it('an encoded event of a type that the handler no longer takes is parked only if it is no duplicate', async () => {
+    const queue = await openRabbitmq();
+    const consumer = () => queue.consumer({ deserializer: undefined });
+    const older = await startConsumer(consumer(), [inboxController('shipping', on('order.placed'))]);
+    const sender = senderTo(queue, { encode });
+    const event = await publish(sender);
+    await expect.poll(older.committed).toHaveLength(1);
+    await older.close();
+    const shipping = inboxController('shipping', on('order.placed', 'order.paid'), { events: ['order.paid'] });
+    const { parked } = await startConsumer(consumer(), [shipping], { database: older.database });
+    await publish(sender, event);
+    await publish(sender, { aggregateId: event.aggregateId, type: 'order.paid', sequence: undefined, isOrdered: true });
+    await expect.poll(() => shipping.work).toHaveBeenCalledOnce();
+    expect(await parked.list()).toEqual([]);
+    await publish(sender);
+    await expect.poll(() => parked.list()).toHaveLength(1);
   });
 
   it('a handler for a whole queue skips a type that it does not take', async () => {

@@ -111,6 +111,19 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ, where a sender can choose any pa
     expect([await committed(), await queue.remaining()]).toEqual([['shipping'], 0]);
   });
 
+  it('a copy of a processed event is a duplicate, although no pattern selects it', async () => {
+    const queue = await openRabbitmq();
+    const shipping = inboxController('shipping', on('order.plcaed'));
+    const { parked } = await startConsumer(queue.consumer(), [shipping]);
+    const event = await publish(queue);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    await parked.redrive();
+    await publish(queue, event);
+    const { id } = await publish(queue, { aggregateId: event.aggregateId });
+    await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+    expect(shipping.work).toHaveBeenCalledOnce();
+  });
+
   it.each<[string, string, Type, MicroserviceOptions[]]>([
     ['an inbox handler', 'order.placed', inboxController('shipping', on('order.placed')), []],
     ['an ordinary handler', 'order.placed', controller('Metrics', on('order.placed')), []],

@@ -27,6 +27,28 @@ describe.each(PLATFORMS)('an event of a type that a route on %s does not know ye
     expect(calls).toEqual(['Shipping']);
   });
 
+  it.each([
+    ['a route', {}],
+    ['a background route', { background: true }],
+  ])('is a duplicate if %s has processed it before, and still waits with other content', async (_, options) => {
+    const event = outgoingEvent({ type: 'order.refunded' });
+    async function transportTo(type: string) {
+      const controllers = [handler('Shipping', [Post('events'), Inbox('shipping', { events: [type], ...options })])];
+      const { url, drain } = await start({ platform, controllers });
+      const transport = new HttpTransport({ url: `${url}/events`, secret: SECRET, requireInbox: true });
+      onTestFinished(() => transport.close());
+      return { transport, drain };
+    }
+    const older = await transportTo('order.refunded');
+    await publishOne(older.transport, event);
+    await older.drain();
+    const { transport } = await transportTo('order.placed');
+    expect(await publishOne(transport, event)).toEqual({ kind: 'delivered', duplicate: true });
+    const reused = { ...event, envelope: { ...event.envelope, type: 'order.moved' } };
+    expect(await publishOne(transport, reused)).toMatchObject({ kind: 'defer' });
+    expect(calls).toEqual(['Shipping']);
+  });
+
   it('is skipped if the route has a source', async () => {
     const controllers = [handler('Billing', [Post('events'), Inbox('billing', { source, events: ['invoice.paid'] })])];
     const { status, headers } = await (await start({ platform, controllers })).send('/events', 'order.refunded');

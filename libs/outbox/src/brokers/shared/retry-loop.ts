@@ -141,13 +141,13 @@ export class RetryLoop implements Sender {
     return lastCall?.value;
   }
 
-  /** Parks the message for each handler without calling it. @param event what is known of it, for the parked row. */
+  /** Parks the message for each handler that has not processed it. @param event what is known of it, for the parked row. */
   park(refusal: InboxRefusedError, event?: ReceivedEvent): Promise<void> {
     this.refusal = refusal;
     // The message can hold its aggregate, so it must be parked after the earlier events and before the later ones.
     if (this.broker.canWait) this.joinQueue(event ?? peekHeaders(this.broker.raw()));
     return this.run(undefined, async () => {
-      for (const message of this.messages) if (!message.hasReachedInbox) message.reject(refusal, event);
+      for (const message of this.messages) if (!message.hasReachedInbox) message.refuse(refusal, event);
     });
   }
 

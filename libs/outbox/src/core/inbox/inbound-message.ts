@@ -76,7 +76,16 @@ export interface Sender {
 }
 
 type MessageState =
-  'arrived' | 'verifying' | 'admitted' | 'ignored' | 'rejected' | 'processing' | 'waiting' | 'declined' | 'settled';
+  | 'arrived'
+  | 'verifying'
+  | 'looking up'
+  | 'admitted'
+  | 'ignored'
+  | 'rejected'
+  | 'processing'
+  | 'waiting'
+  | 'declined'
+  | 'settled';
 
 /**
  * One message on its way to one handler, whichever protocol brought it. It is settled only after the commit, or when there
@@ -84,10 +93,11 @@ type MessageState =
  *
  * arrived:    an adapter has created it. The application's guards are running; InboxGuard then calls `admit()`.
  * verifying:  its source is checking the signature asynchronously.
- * admitted:   it is an authentic event that the handler takes.
+ * looking up: it is an event that would be rejected, and the inbox is reading whether it is a duplicate.
+ * admitted:   it is an authentic event that the handler takes, or a duplicate.
  * ignored:    it is an event of another type.
  * rejected:   it cannot be read or is not authentic.
- * processing: `process()` has been called in one of the four previous states. An admitted event runs in its transaction.
+ * processing: `process()` has been called in one of the five previous states. An admitted event runs in its transaction.
  * waiting:    it failed, and a broker's RetryLoop has it. `arriveAgain()` starts the next attempt.
  * declined:   its handler has set an error status, and was rolled back.
  * settled:    it was processed, recognized as a duplicate, ignored or parked.
@@ -115,12 +125,14 @@ export class InboundMessage {
   /** Whether the application's global guards and interceptors apply to its handler. Known only for a broker's message. */
   hasMetGlobalEnhancers = false;
 
+  /** Resolves when the message is no longer `verifying` or `looking up`. It never rejects. */
+  classification: Promise<void> | undefined;
+
   /** Those of the latest attempt. */
   private methodCalls: MethodCalls | undefined;
   private rollback: ReturnType<typeof rollbackOf> | undefined;
   private checkRollback: ReturnType<typeof rollbackCheckOf> | undefined;
   private isSettledForRedrive: (() => boolean) | undefined;
-  private verification: Promise<void> | undefined;
   private isVerified = false;
   private processing: Promise<unknown> | undefined;
   private applyEvent: ApplyEvent;
@@ -146,24 +158,22 @@ export class InboundMessage {
       const event = this.sender.read(this.source());
       if (event instanceof Promise) {
         this.state = 'verifying';
-        this.verification = event.then(
+        this.classification = event.then(
           (verified) => this.classify(verified),
           (error: unknown) => this.classifyUnreadable(error),
         );
       } else {
-        this.classify(event);
+        this.classification = this.classify(event);
       }
     } catch (error) {
       this.classifyUnreadable(error);
     }
   }
 
-  /** @param event for the log and the parked row, if the message could be read. */
-  reject(error: unknown, event?: ReceivedEvent): void {
-    this.state = 'rejected';
-    this.rejection = { error, handler: this.handler, event };
-    logFailure(this.rejection, { isHttp: this.sender.isHttp });
-    this.handler.inbox.telemetry.refused(this.handler.consumer, error);
+  /** Rejects the message, unless it is a duplicate. @param event what is known of it, if it could be read. */
+  refuse(error: Error, event: ReceivedEvent | undefined): void {
+    if (event === undefined) this.reject(error);
+    else this.classification = this.rejectUnlessDuplicate(error, event, event);
   }
 
   /**
@@ -234,22 +244,43 @@ export class InboundMessage {
     return source && this.isVerified ? { read: (message) => source.read(message) } : source;
   }
 
-  private classify(event: ReceivedEvent): void {
+  /** Returns a promise only for an event that the handler neither takes nor ignores. */
+  private classify(event: ReceivedEvent): Promise<void> | undefined {
     this.isVerified = true;
     const { types, consumer } = this.handler;
     if (types === undefined || types.has(event.type)) {
       this.state = 'admitted';
       this.event = event;
     } else if (this.sender.rejectsOtherTypes && this.sender.isHttp) {
-      this.reject(new RetryLaterError(describeUnknownType(event), DEPLOYMENT_RETRY_MS), event);
+      const error = new RetryLaterError(describeUnknownType(event), DEPLOYMENT_RETRY_MS);
+      return this.rejectUnlessDuplicate(error, event, event);
     } else if (this.sender.rejectsOtherTypes) {
       // A broker's message is parked without this type, for which a redrive would find no handler.
-      this.reject(otherTypeError(consumer, event.type));
+      return this.rejectUnlessDuplicate(otherTypeError(consumer, event.type), event);
     } else if (isRealType(event.type)) {
       this.ignore(event.type);
     } else {
-      this.reject(noTypeError(), event);
+      return this.rejectUnlessDuplicate(noTypeError(), event, event);
     }
+    return undefined;
+  }
+
+  /** An event that has a record is a duplicate, whatever its type. @param shown see `reject()`. */
+  private async rejectUnlessDuplicate(error: Error, event: ReceivedEvent, shown?: ReceivedEvent): Promise<void> {
+    const { inbox, consumer } = this.handler;
+    this.state = 'looking up';
+    if (!(await inbox.service.hasProcessed({ consumer, event }))) return this.reject(error, shown);
+    this.state = 'admitted';
+    this.event = event;
+    this.applyEvent = failUnlessDuplicate(error);
+  }
+
+  /** @param event for the log and the parked row. */
+  private reject(error: unknown, event?: ReceivedEvent): void {
+    this.state = 'rejected';
+    this.rejection = { error, handler: this.handler, event };
+    logFailure(this.rejection, { isHttp: this.sender.isHttp });
+    this.handler.inbox.telemetry.refused(this.handler.consumer, error);
   }
 
   /** Rejects an unreadable message, or ignores it if it declares a type that the handler does not accept. */
@@ -266,7 +297,7 @@ export class InboundMessage {
 
   private async processOnce(callHandler: () => Promise<unknown>): Promise<unknown> {
     this.admit();
-    await this.verification;
+    await this.classification;
     const { state, event, rejection } = this;
     this.state = 'processing';
     try {

@@ -171,6 +171,24 @@ export class InboxService {
   }
 
   /**
+   * Whether the consumer has processed this very event. It writes nothing. False if the record cannot be read: the caller
+   * then keeps the event, as it does without a record.
+   *
+   * @internal
+   */
+  async hasProcessed(message: Pick<InboxMessage, 'consumer' | 'event'>): Promise<boolean> {
+    try {
+      const entry = toProcessedEntry(message);
+      const earlier = await this.context.run((manager) => this.store.find(manager, entry.consumer, entry.eventId), {
+        call: handlerCall({ consumer: entry.consumer, isDelivery: true }),
+      });
+      return earlier !== undefined && isSameContent(earlier.contentDigest, entry);
+    } catch {
+      return false;
+    }
+  }
+
+  /**
    * The manager of the transaction that `process()` would join.
    *
    * @internal

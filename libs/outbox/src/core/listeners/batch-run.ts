@@ -20,7 +20,7 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../support/errors.js';
-import { deferUnknownType, InProcessContext, type Listener } from './listener.js';
+import { deferUnlessDuplicate, InProcessContext, type Listener } from './listener.js';
 import { runInSeparateContexts } from './separate-contexts.js';
 
 /** Limits `smallerSizes`, whose entries are never removed if another process finishes their events. */
@@ -76,8 +76,8 @@ export class BatchRun {
     const maxSize = this.smallerSizes.get(event.id) ?? batch?.size ?? 1;
     const sharesContext = !batch?.isolate && this.listener.handler.inbox.options.aroundHandler !== undefined;
     const keyOf = batch?.groupBy ?? (sharesContext ? headersKey : undefined);
+    if (!this.listener.takes(event)) return { ...delivery, maxSize: 1, key: event };
     try {
-      if (!this.listener.takes(event)) throw deferUnknownType(this.listener.handler.consumer, event);
       return { ...delivery, maxSize, key: keyOf && runIsolated(() => keyOf(event)) };
     } catch (error) {
       return { ...delivery, maxSize: 1, key: event, problem: { error } };
@@ -100,6 +100,12 @@ export class BatchRun {
     this.calls += 1;
     try {
       if (first.problem !== undefined) throw first.problem.error;
+      if (!this.listener.takes(first.event)) {
+        const { inbox, consumer } = this.listener.handler;
+        first.outcome = await deferUnlessDuplicate(inbox, consumer, first.event);
+        this.smallerSizes.delete(first.event.id);
+        return [];
+      }
       // Copy the events, so that retries of a failed batch do not see what the listener has changed.
       const events = items.map(({ event }) => (items.length > 1 ? copyOf(event) : event));
       const attempt = { number: Math.max(...items.map((item) => item.attempt)), signal: this.signal };

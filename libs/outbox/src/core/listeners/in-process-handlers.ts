@@ -22,7 +22,7 @@ import { ConfigurationError, RetryLaterError } from '../support/errors.js';
 import { BatchRun } from './batch-run.js';
 import { explainRequestScope } from './diagnostics/request-scoped.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
-import { deferUnknownType, Listener } from './listener.js';
+import { deferUnlessDuplicate, Listener } from './listener.js';
 import type { ListenerSlots } from './listener-slots.js';
 
 /** The methods of one consumer. They all have the same `transaction` and `batch` options. */
@@ -84,7 +84,7 @@ export class InProcessHandlers implements EventHandlers {
     const isStored = backgroundRoutes.length > 0 && isStoredEvent(consumer, event);
     const received = isStored ? fromStoredEvent(event) : event;
     const listener = (isStored ? backgroundRoutes : listeners).find((one) => one.takes(received));
-    return listener?.handle(received, attempt) ?? Promise.reject(deferUnknownType(consumer, event));
+    return listener?.handle(received, attempt) ?? deferUnlessDuplicate(this.handlers.inbox, consumer, event, received);
   }
 
   async handleBatch(
@@ -93,7 +93,11 @@ export class InProcessHandlers implements EventHandlers {
     signal: AbortSignal,
   ): Promise<BatchOutcome[]> {
     const { listeners: [listener] = [], smallerSizes = new Map() } = this.prepare().get(consumer) ?? {};
-    if (listener === undefined) return deliveries.map(({ event }) => ({ error: deferUnknownType(consumer, event) }));
+    if (listener === undefined) {
+      return Promise.all(
+        deliveries.map(({ event }) => this.handle(consumer, event).catch((error: unknown) => ({ error }))),
+      );
+    }
     const run = listener.form.batch?.isolate
       ? new IsolatingBatchRun(listener, smallerSizes, this.slots(consumer), signal)
       : new BatchRun(listener, smallerSizes, signal);

@@ -5,7 +5,7 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt, ListenerAttempt } from '../event/handlers.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
 import { ContentionError, DatabaseOutageError, logFailure, maskerOf } from '../inbox/failure.js';
-import type { GuardedHandler } from '../inbox/guarded-handler.js';
+import type { GuardedHandler, InboxServices } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
 import { abandonmentOf, hasCommitted, setCommitCheck, statedLimitOf, wasCutOff } from '../support/abandonment.js';
@@ -173,15 +173,29 @@ const SHORTEST_WAIT_MS = 1000;
 const LONGEST_WAIT_MS = 60_000;
 
 /**
- * Logs and returns the error that leaves an event to a process of another release, which may have a handler for its type.
- * The wait grows with the event's age, and `maxDeferAgeMs` ends it.
+ * Settles an event of a type that no listener of the consumer takes. Without a record, it is left to a process of another
+ * release, which may have a handler for its type. The wait grows with the event's age, and `maxDeferAgeMs` ends it.
+ *
+ * @param received what the inbox would have recorded, if `event` holds the request of a background route.
+ * @throws RetryLaterError unless the event is a duplicate.
  */
-export function deferUnknownType(consumer: string, event: ReceivedEvent): RetryLaterError {
+export async function deferUnlessDuplicate(
+  { service }: InboxServices,
+  consumer: string,
+  event: ReceivedEvent,
+  received = event,
+): Promise<'duplicate'> {
   const ageMs = wallClockMs() - (event.createdAt?.getTime() ?? 0);
   const error = new RetryLaterError(
-    `no handler of consumer "${consumer}" accepts "${event.type}" in this process. Deploy a release that has one, or discard the event.`,
+    `no handler of consumer "${consumer}" accepts "${event.type}" in this process. Deploy a release that has one. Discard the event only if no release will take it.`,
     Math.min(LONGEST_WAIT_MS, Math.max(SHORTEST_WAIT_MS, ageMs)),
   );
+  const message = { consumer, event: received, isDelivery: true } as const;
+  if (await service.hasProcessed(message)) {
+    // It is counted and traced like any other duplicate.
+    await service.process(message, () => Promise.reject(error));
+    return 'duplicate';
+  }
   logFailure({ error, handler: { consumer, where: 'none' }, event });
-  return error;
+  throw error;
 }

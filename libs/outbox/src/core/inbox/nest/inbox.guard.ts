@@ -42,11 +42,15 @@ export class InboxGuard implements CanActivate, OnModuleInit {
   }
 
   /** @throws HttpException 400, 401, 413, 415, 422 or 503 with a reason; ConfigurationError for an invalid setup. */
-  canActivate(context: ExecutionContext): boolean {
+  canActivate(context: ExecutionContext): boolean | Promise<boolean> {
     const message = messageOf(context) ?? this.receive(context);
+    const decide = (): boolean => {
+      if (message.rejection !== undefined) message.sender.rejectInGuard?.(message.rejection);
+      return true;
+    };
     message.admit();
-    if (message.rejection !== undefined) message.sender.rejectInGuard?.(message.rejection);
-    return true;
+    const lookup = message.state === 'looking up' ? message.classification : undefined;
+    return lookup?.then(decide) ?? decide();
   }
 
   private receive(context: ExecutionContext): InboundMessage {
