@@ -259,8 +259,9 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
         inbox: ListenerInbox | false,
         ownership: TableOwnership,
         startup: SchemaStartup,
-      ) => new OutboxStarter(dataSource, names, options, inbox, ownership, startup),
-      [ListenerInbox, TableOwnership, SchemaStartup],
+        missedEvents: MissedEventWatch,
+      ) => new OutboxStarter(dataSource, names, options, inbox, ownership, startup, missedEvents),
+      [ListenerInbox, TableOwnership, SchemaStartup, MissedEventWatch],
     ),
     fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
     fromOptions(
@@ -382,6 +383,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     private readonly inbox: ListenerInbox | false,
     private readonly ownership: TableOwnership,
     private readonly startup: SchemaStartup,
+    private readonly missedEvents: MissedEventWatch,
   ) {
     this.tables = {
       dataSource,
@@ -410,6 +412,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     if (this.options.startUpChecks !== 'off') await warnOfWalOnly(this.dataSource, this.names);
     if (this.options.dispatcher.enabled) await this.recordDestinations();
+    await this.missedEvents.prepare();
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }
 

@@ -5,6 +5,7 @@ import {
   BackfillService,
   DestinationService,
   OperationLogService,
+  OutboxDispatcher,
   OutboxEvent,
   OutboxHealthService,
   type OutboxRootOptions,
@@ -21,11 +22,13 @@ import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tabl
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { LogScanClient } from '../../../libs/outbox/src/operations/backfill/log-scan-client.js';
 import {
+  FIRST_ROUTED,
+  firstRoutedSql,
   OPEN_GAPS,
   openGapsSql,
   sampleScheduledSql,
 } from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
-import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
+import { lowestIdAt, timeOfId } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { shellWords } from '../../cli/shell.js';
 import { byHand } from '../../support/by-hand.js';
@@ -49,18 +52,21 @@ const warnings = () => logs.filter((line) => line.startsWith('listener is missin
 let pauses: (() => void)[];
 /** How far the clock of the processes is ahead. */
 let aheadMs: number;
+/** Whether the first check also waits for the test. */
+let holdsFirstCheck: boolean;
 
 beforeEach(() => {
   pauses = [];
   aheadMs = 0;
+  holdsFirstCheck = false;
   const now = Date.now.bind(Date);
   vi.spyOn(Date, 'now').mockImplementation(() => now() + aheadMs);
   const real = setTimeout;
   vi.spyOn(globalThis, 'setTimeout').mockImplementation(((end: () => void, ms = 0, ...args: []) => {
     // Only a timer with jitter has a fraction. The first pause of a Recurrence is skipped.
     if (Number.isInteger(ms) || !new Error().stack?.includes('Recurrence.repeat')) return real(end, ms, ...args);
-    if (ms >= 1.5 * MINUTE_MS && ms <= 2 * MINUTE_MS) pauses.push(end);
-    return real(end, ms < MINUTE_MS ? 0 : ms);
+    if (ms < MINUTE_MS ? holdsFirstCheck : ms >= 1.5 * MINUTE_MS && ms <= 2 * MINUTE_MS) pauses.push(end);
+    return real(end, ms >= MINUTE_MS ? ms : holdsFirstCheck ? MINUTE_MS : 0);
   }) as never);
 });
 afterEach(() => void vi.restoreAllMocks());
@@ -92,11 +98,13 @@ async function startIndex(
     async store(destinations: string[], { type = 'item.sold', aggregate = 'item', minutesAgo = 0 } = {}) {
       await untilPaused();
       await query(
-        `insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations) values ($1, $2, 'lamp', $3, '{}', $4)`,
+        `insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations, created_at)
+        values ($1, $2, 'lamp', $3, '{}', $4, now() - $5 * interval '1 minute')`,
         v7({ msecs: Date.now() - minutesAgo * MINUTE_MS }),
         aggregate,
         type,
         destinations,
+        minutesAgo,
       );
     },
     async health() {
@@ -118,15 +126,20 @@ async function startIndex(
   };
 }
 
+/** Event ids never go back in time, so they are ahead of the clock after a test that has emitted with an advanced one. */
+function catchUpWithIds(): void {
+  aheadMs += Math.max(0, timeOfId(v7()) - Date.now());
+}
+
 /** An application that emits, and knows only the listener `mail`. */
 function startShop(): Promise<TestingModule> {
   return start({ outbox: { listeners: true }, providers: [recordingListener('mail').provider] });
 }
 
 describe('a listener that the emitting process does not know', () => {
-  const DOWN = { status: 'down', conditions: ['missed events'] };
+  const DEGRADED = { status: 'degraded', conditions: ['missed events'] };
 
-  it('is down in every process, until the backfill that its health suggests has given it every event', async () => {
+  it('is degraded in every process, until the backfill that its health suggests has given it every event', async () => {
     const returns = recordingListener('index', {}, ItemReturned);
     const { index, check, health, outbox, untilPaused } = await startIndex({}, { providers: [returns.provider] });
     const shop = await startShop();
@@ -137,8 +150,8 @@ describe('a listener that the emitting process does not know', () => {
     ]);
     await sell(shop);
     expect([await check(), index.calls]).toEqual([[expect.anything()], []]);
-    expect(await health()).toMatchObject(DOWN);
-    expect(await shop.get(OutboxHealthService).check()).toMatchObject({ status: 'down' });
+    expect(await health()).toMatchObject(DEGRADED);
+    expect(await shop.get(OutboxHealthService).check()).toMatchObject({ status: 'degraded' });
     expect(await outbox('status', '--strict')).toMatchObject({
       code: 1,
       out: expect.stringMatching(/missed events.*outbox backfill index --type item.returned --type item.sold/s),
@@ -151,7 +164,7 @@ describe('a listener that the emitting process does not know', () => {
     expect(await outbox('status', '--strict')).toMatchObject({ code: 0 });
   });
 
-  it('stays down after a backfill that leaves events out, and while it is paused', async () => {
+  it('stays reported after a backfill that leaves events out, and while it is paused', async () => {
     const { app, store, check, health, outbox, query } = await startIndex();
     await store(['mail']);
     await check();
@@ -160,11 +173,11 @@ describe('a listener that the emitting process does not know', () => {
     const filter = { destination: 'index', types: ['item.sold'], emittedAfter };
     await app.get(DestinationService).pause('index', byHand);
     expect(await app.get(BackfillService).backfill(filter, byHand)).toMatchObject({ queued: 1 });
-    expect(await health()).toMatchObject({ status: 'down', conditions: ['paused', 'missed events'] });
+    expect(await health()).toMatchObject({ status: 'degraded', conditions: ['paused', 'missed events'] });
     expect(await outbox('status')).toMatchObject({ code: 1 });
   });
 
-  it('is up after a dismissal, and down again only for events that it misses later', async () => {
+  it('is up after a dismissal, and reported again only for events that it misses later', async () => {
     const { app, store, check, health, outbox } = await startIndex();
     await store(['mail']);
     await check();
@@ -181,13 +194,13 @@ describe('a listener that the emitting process does not know', () => {
     expect(await health()).toMatchObject({ status: 'up' });
     await store(['mail']);
     await check();
-    expect(await health()).toMatchObject(DOWN);
+    expect(await health()).toMatchObject(DEGRADED);
   });
 
   it.each([
     ['the general period', { olderThanMs: 0 }],
     ['the period of their aggregate type', { olderThanMs: Infinity, aggregateTypes: { item: { deliveredForMs: 0 } } }],
-  ])('keeps its missed events from %s until they are dismissed', async (_, period) => {
+  ])('keeps the events that it has missed since its start from %s, until they are dismissed', async (_, period) => {
     const { app, store, check, query } = await startIndex();
     await store(['mail'], { minutesAgo: 600 });
     for (const destinations of [['mail'], ['index']]) await store(destinations);
@@ -195,9 +208,9 @@ describe('a listener that the emitting process does not know', () => {
     await check();
     await app.get(RetentionService).prune(period);
     const missed = { type: 'item.sold', destinations: ['mail'] };
-    expect(await query('select type, destinations from outbox_event')).toEqual([missed, missed]);
+    expect(await query('select type, destinations from outbox_event')).toEqual([missed]);
     await app.get(BackfillService).dismissMissed('index', byHand);
-    expect(await app.get(RetentionService).prune(period)).toMatchObject({ events: 2 });
+    expect(await app.get(RetentionService).prune(period)).toMatchObject({ events: 1 });
   });
 
   it('keeps the partition of a missed event', async () => {
@@ -209,6 +222,7 @@ describe('a listener that the emitting process does not know', () => {
     await store(['mail'], { minutesAgo: 9 * 24 * 60 });
     await store(['mail']);
     await check();
+    await query("update outbox_destination set expected_since = now() - interval '10 days'");
     expect((await partitions.maintain({ deliveredForMs: 0 })).kept).toMatchObject([{ name: 'missed' }]);
     await app.get(BackfillService).dismissMissed('index', byHand);
     expect((await partitions.maintain({ deliveredForMs: 0 })).dropped).toEqual(['missed']);
@@ -301,19 +315,160 @@ describe('a listener that the emitting process does not know', () => {
   });
 });
 
-describe('there is no gap', () => {
-  it('for the events of the first ten minutes', async () => {
-    const { store, check } = await startIndex({}, { minutes: 15 });
+describe('a listener that is added in a rolling deployment', () => {
+  const mail = () => ({ providers: [recordingListener('mail').provider] });
+  const advisedBackfill = (advice: unknown) =>
+    shellWords(/`outbox (backfill .*?) --dry-run`/.exec(String(advice))?.[1] ?? '') ?? [];
+
+  it('is reported without failing health, and its backfill sends only what it has missed since its start', async () => {
+    catchUpWithIds();
+    const old = await startShop();
+    await sell(old, 5);
+    const { app, index, check, health, outbox } = await startIndex({}, { minutes: 0, ...mail() });
+    await sell(old, 10);
+    await sell(app, 7);
+    await sell(old, 6);
+    await old.close();
+    await eventually(() => expect(index.calls).toHaveLength(7));
+
+    const advice = /First check whether old code has done the work.*outbox backfill index.*outbox dismiss-missed index/;
+    const warned = await check();
+    expect(warned).toEqual([expect.stringMatching(advice)]);
+    expect(await health()).toMatchObject({ status: 'degraded', conditions: ['missed events'] });
+    expect((await outbox('status')).out).toMatch(advice);
+    expect(await outbox(...advisedBackfill(warned), '--reason', 'missed', '--yes')).toMatchObject({
+      out: '16 queued.\n',
+    });
+    await eventually(() => expect(index.calls).toHaveLength(23));
+    expect([await check(), await health()]).toMatchObject([warned, { status: 'up' }]);
+  });
+
+  it('is reported by a process that has replaced the first one before that could check', async () => {
+    holdsFirstCheck = true;
+    const { store, check, outbox } = await startIndex({}, { minutes: 0, ...mail() });
     await store(['mail'], { minutesAgo: 6 });
+    await store(['mail', 'index'], { minutesAgo: 5 });
+    await store(['mail'], { minutesAgo: 4 });
+    expect((await outbox(...advisedBackfill(await check()), '--dry-run')).out).toContain('Send 1 event to');
+  });
+
+  it('gets the start of its first replica, although a later one has noticed the gap', async () => {
+    const { store, check, outbox, query } = await startIndex({}, { minutes: 5, ...mail() });
+    for (const minutesAgo of [6, 4, 2]) await store(['mail'], { minutesAgo });
+    await query(`update outbox_destination set missed_types = '{item.sold}', expected_since = now() - interval '3 minutes'
+      where destination = 'index'`);
+    await check();
+    expect((await outbox(...advisedBackfill((await outbox('status')).out), '--dry-run')).out).toContain(
+      'Send 2 events to',
+    );
+  });
+
+  it('is reported for a type that it newly takes, from that deployment on', async () => {
+    holdsFirstCheck = true;
+    const providers = ['index', 'mail'].map((name) => recordingListener(name, {}, ItemReturned).provider);
+    const { store, check, outbox } = await startIndex({}, { minutes: 1, providers });
+    await store(['index'], { minutesAgo: 5 });
+    for (const minutesAgo of [4, 0]) await store(['mail'], { type: 'item.returned', minutesAgo });
+    expect((await outbox(...advisedBackfill(await check()), '--dry-run')).out).toContain('Send 1 event to');
+  });
+
+  it('keeps no events from retention that were emitted after a late rollback', async () => {
+    const { app, store, check } = await startIndex({}, { minutes: 5, ...mail() });
+    await store(['mail'], { minutesAgo: 4 });
+    await check();
+    await app.close();
+    const old = await startShop();
+    await sell(old, 3);
+    await old.get(OutboxDispatcher).drain();
+    expect(await old.get(RetentionService).prune({ olderThanMs: 0 })).toMatchObject({ events: 3 });
+    expect(await old.get(DataSource).query('select from outbox_event')).toHaveLength(1);
+  });
+});
+
+describe('a correct deployment opens no gap', () => {
+  beforeEach(catchUpWithIds);
+
+  it('in a fresh installation', async () => {
+    const { app, check, health } = await startIndex({}, { minutes: 0 });
+    await sell(app, 3);
+    expect([await check(), await health()]).toMatchObject([[], { status: 'up' }]);
+  });
+
+  it.each([
+    ['a new listener', []],
+    ['a new type for its listener', [recordingListener('index', {}, ItemReturned).provider]],
+  ])('if a single process restarts with %s', async (_, earlier) => {
+    const providers = [recordingListener('mail').provider, ...earlier];
+    const old = await start({ outbox: { listeners: true }, providers });
+    const outbox = old.get(OutboxService);
+    if (earlier.length > 0) await outbox.transaction(() => outbox.emit(new ItemReturned()));
+    await sell(old, 3);
+    await old.close();
+    const { app, check } = await startIndex({}, { minutes: 0, providers });
+    await sell(app);
     expect(await check()).toEqual([]);
   });
 
-  it('while the process is younger than ten minutes', async () => {
-    const { store, check } = await startIndex({}, { minutes: 8 });
-    await store(['mail']);
+  it('for an event that was scheduled before the listener, and is due when the process starts', async () => {
+    const old = await startShop();
+    const outbox = old.get(OutboxService);
+    await outbox.transaction(() => outbox.emit(Object.assign(new ItemSold(), { sku: 'lamp' }), { delayMs: 90_000 }));
+    await old.get(DataSource).query('update outbox_event_scheduled set due_at = now()');
+    await old.close();
+    holdsFirstCheck = true;
+    const { query, check } = await startIndex({}, { minutes: 0, providers: [recordingListener('mail').provider] });
+    await eventually(async () => expect(await query('select from outbox_event')).toHaveLength(1));
+    expect([await check(1), await check()]).toEqual([[], []]);
+  });
+
+  it.each<[string, Partial<OutboxRootOptions>, string[]]>([
+    ['a plain rename', {}, []],
+    [
+      'a rename that runs both names',
+      {
+        destinations: { mail: { transport: new InProcessTransport() } },
+        routes: [{ events: [ItemSold], to: ['mail'], when: () => false }],
+      },
+      ['mail'],
+    ],
+  ])('in the deployment of %s', async (_, outbox, kept) => {
+    const old = await startShop();
+    const providers = kept.map((name) => recordingListener(name).provider);
+    const { app, check } = await startIndex(outbox, { minutes: 0, providers });
+    for (const process of [old, app, old]) await sell(process);
     expect(await check()).toEqual([]);
   });
 
+  it('if the deployment is rolled back within ten minutes', async () => {
+    const old = await startShop();
+    const { app, check } = await startIndex({}, { minutes: 0, providers: [recordingListener('mail').provider] });
+    await sell(old);
+    expect(await check(9)).toEqual([]);
+    await app.close();
+    await old.get(OutboxDispatcher).drain();
+    expect(await old.get(OutboxHealthService).check()).toMatchObject({ status: 'up' });
+  });
+
+  it('for a worker whose listener an API process with other modules lists', async () => {
+    const [index, mail] = [recordingListener('index'), recordingListener('mail')];
+    const listeners = { classes: [index.provider, mail.provider] };
+    const api = await start({ outbox: { listeners, dispatcher: { enabled: false } }, providers: [mail.provider] });
+    const { check } = await startIndex({ listeners }, { minutes: 0, index });
+    await sell(api, 3);
+    await eventually(() => expect(index.calls).toHaveLength(3));
+    expect(await check()).toEqual([]);
+  });
+
+  it('for WebhooksModule during the deployment that adds an event, because it cannot be backfilled', async () => {
+    const events = [webhook('item.sold', ItemSold, () => ({ tenant: 'acme', data: {} }))];
+    const imports = [WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto' })];
+    const { store, check } = await startIndex({}, { minutes: 1, imports });
+    await store(['index']);
+    expect(await check()).toEqual([]);
+  });
+});
+
+describe('there is no gap', () => {
   it('for events that it has, that a backfill has given it, or that have another type', async () => {
     const { app, store, check } = await startIndex();
     for (const destinations of [['mail'], ['index', 'mail']]) await store(destinations);
@@ -435,9 +590,14 @@ it('the check reads a bounded sample of a large log and of many scheduled events
     const values = OPEN_GAPS.values({
       fromId: lowestIdAt(0),
       untilId: lowestIdAt(Date.now()),
-      expectations: JSON.stringify([{ listener: 'mail', type: 'item.sold', fromId: lowestIdAt(0) }]),
-      startedAt: new Date(),
+      expectations: JSON.stringify([
+        { listener: 'mail', type: 'item.sold', since: new Date(), fromId: lowestIdAt(0), routed: ['mail'] },
+      ]),
+      deployedId: lowestIdAt(0),
+      deploymentMs: 10 * MINUTE_MS,
     });
+    const range = FIRST_ROUTED.values({ fromId: lowestIdAt(0), untilId: lowestIdAt(Date.now()) });
+    expect(await mostRowsRead(firstRoutedSql(names), range)).toBe(10_000);
     expect(await mostRowsRead(openGapsSql(names), values)).toBe(10_000);
     expect(await mostRowsRead(sampleScheduledSql(names), [])).toBeLessThanOrEqual(3000);
   }

@@ -14,12 +14,12 @@ export interface Gap {
  * It lists all types in one command, because a later backfill skips ordered events that are older than one already sent.
  */
 export function missedEventAdvice({ destination, missedTypes, expectedSince }: Gap, quotedSchema: string): string {
-  const cause = 'another process stores events without it';
+  const cause = `another process has stored events without it since ${expectedSince.toISOString()}`;
   const dismiss = suggestedCommand(['dismiss-missed', destination, '--reason', 'not needed'], quotedSchema);
   if (WEBHOOK_DESTINATIONS.includes(destination)) {
     return `${cause}, so customers get no webhooks for them: import WebhooksModule, with these events, in every process that emits, and then run \`${dismiss}\``;
   }
   const types = missedTypes.flatMap((type) => ['--type', type]);
   const words = ['backfill', destination, ...types, '--emitted-after', expectedSince.toISOString(), '--dry-run'];
-  return `${cause}: give every process that emits the same "listeners.classes" and routes, and then preview a backfill with \`${suggestedCommand(words, quotedSchema)}\`. If the listener must not get these events, run \`${dismiss}\``;
+  return `${cause}, as old processes do during the deployment that adds it. First check whether old code has done the work for these events, because a backfill would repeat it. If it has not, preview a backfill with \`${suggestedCommand(words, quotedSchema)}\`. If it has, or the events are not needed, run \`${dismiss}\`. If the listener still misses new events, give every process that emits the same "listeners.classes" and routes`;
 }

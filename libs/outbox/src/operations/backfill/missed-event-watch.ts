@@ -2,22 +2,25 @@ import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { isListener } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import type { SqlClient } from '../../core/database/sql.js';
+import { DataSourceClient } from '../../core/database/application-clients.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { type LocalNotifier, Recurrence } from '../../core/support/background.js';
 import { logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
-import { lowestIdAt } from '../partitions/log-layout.js';
+import { lowestIdAt, timeOfId } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
+import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 import { LogScanClient } from './log-scan-client.js';
 import { type Gap, missedEventAdvice } from './missed-event-advice.js';
-import { OPEN_GAPS, openGapsSql, sampleScheduledSql } from './missed-events.sql.js';
+import { FIRST_ROUTED, firstRoutedSql, OPEN_GAPS, openGapsSql, sampleScheduledSql } from './missed-events.sql.js';
 
 const CHECK_EVERY_MS = 120_000;
 /** The time that a rolling deployment gets to end. */
 const DEPLOYMENT_MS = 600_000;
+/** Covers the events that a process has not checked yet when it is replaced. */
+const LOOK_BACK_MS = 900_000;
 
 interface Parts {
   readonly dataSource: DataSource;
@@ -31,30 +34,40 @@ interface Scheduled {
   readonly destinations: readonly string[];
 }
 
+interface FirstRouted {
+  readonly type: string;
+  readonly destination: string;
+  readonly id: string;
+}
+
 /** One type of one listener. */
 interface Expectation {
   readonly listener: string;
   readonly type: string;
-  /** Events with lower ids do not count. */
-  fromId: string;
-  /** At the latest check, events of the type were scheduled without the listener. */
-  wasScheduledWithout: boolean;
+  /** The names to which this process sends the type. */
+  readonly routed: readonly string[];
+  /** The earliest time at which the listener is known to have taken the type. */
+  since: Date;
+  /** Until then, events that were scheduled without the listener may have become due. */
+  exemptUntilMs: number;
 }
 
 /**
- * Opens a gap for each listener of this process for which another process stores no events, because it does not know the
+ * Opens a gap for each listener of this process for which another process has stored no events, because it does not know the
  * listener. Health and retention read the gap from the database.
  *
- * An event counts only if this process has run from ten minutes before it until ten minutes after it, so a deployment that
- * adds or removes the listener opens none. A check waits for the dispatcher's next poll, so that it does not wake a sleeping
- * database.
+ * An event counts if the listener had started when it was emitted. It is checked ten minutes later, so a deployment that
+ * removes the listener opens no gap. A check waits for the dispatcher's next poll, so that it does not wake a sleeping database.
  */
 export class MissedEventWatch implements OnApplicationBootstrap {
   private readonly logger = new Logger('OutboxListeners');
   private readonly recurrence: Recurrence;
   private expectations: readonly Expectation[] = [];
   private startedAtMs = 0;
-  private fromMs = 0;
+  /** The events before this time have been checked. Undefined before the first check. */
+  private checkedUntilMs: number | undefined;
+  /** The latest sample. */
+  private scheduled: readonly Scheduled[] = [];
 
   constructor(
     private readonly parts: Parts,
@@ -67,12 +80,16 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     shutdown.stopFirst(() => this.recurrence.stop());
   }
 
+  /** Call it before the dispatcher starts, which at once takes the scheduled events that are due. Never rejects. */
+  async prepare(): Promise<void> {
+    if (expectationsOf(this.parts.options, 0).length === 0) return;
+    // The first check samples again, and the startup checks name the likely causes of a failure.
+    this.scheduled = await this.sampleScheduled().catch(() => []);
+  }
+
   onApplicationBootstrap(): void {
-    const { dispatcher, startUpChecks } = this.parts.options;
-    if (!dispatcher.enabled || dispatcher.schedule === false || startUpChecks === 'off') return;
-    this.expectations = expectationsOf(this.parts.options);
     this.startedAtMs = wallClockMs();
-    this.fromMs = this.startedAtMs + DEPLOYMENT_MS;
+    this.expectations = expectationsOf(this.parts.options, this.startedAtMs);
     if (this.expectations.length > 0) this.recurrence.start();
   }
 
@@ -80,36 +97,64 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     await this.nextPoll();
     if (signal.aborted) return;
     const { dataSource, names } = this.parts;
-    const client = new LogScanClient(dataSource);
-    await this.exemptScheduled(client);
+    await this.exemptScheduled();
+    this.checkedUntilMs ??= await this.lookBack();
     const untilMs = wallClockMs() - DEPLOYMENT_MS;
-    if (untilMs <= this.fromMs) return;
+    if (untilMs <= this.checkedUntilMs) return;
+    const expectations = this.expectations.map((one) => ({ ...one, fromId: lowestIdAt(this.countsFromMs(one)) }));
     const values = OPEN_GAPS.values({
-      fromId: lowestIdAt(this.fromMs),
+      fromId: lowestIdAt(this.checkedUntilMs),
       untilId: lowestIdAt(untilMs),
-      expectations: JSON.stringify(this.expectations),
-      startedAt: new Date(this.startedAtMs),
+      expectations: JSON.stringify(expectations),
+      deployedId: lowestIdAt(this.startedAtMs + DEPLOYMENT_MS),
+      deploymentMs: DEPLOYMENT_MS,
     });
-    const gaps = await queryRows<Gap>(client, openGapsSql(names), values);
-    this.fromMs = untilMs;
+    const gaps = await queryRows<Gap>(new LogScanClient(dataSource), openGapsSql(names), values);
+    this.checkedUntilMs = untilMs;
     for (const gap of gaps) {
       const line = logLine('listener is missing events', { destination: gap.destination });
       this.logger.error(`${line}: ${missedEventAdvice(gap, names.schema)}.`);
     }
   }
 
-  /** Events that were scheduled before the listener existed lack it. Once they are due, they look like any other. */
-  private async exemptScheduled(client: SqlClient): Promise<void> {
-    const { names } = this.parts;
-    const { isGranted, isUsed } = await readAccess(client, names);
-    const scheduled = isGranted && isUsed ? await queryRows<Scheduled>(client, sampleScheduledSql(names)) : [];
+  /**
+   * An event that went to the listener shortly before this process started shows that the listener had started by then.
+   *
+   * @returns the earliest start of all listeners.
+   */
+  private async lookBack(): Promise<number> {
+    const { dataSource, names } = this.parts;
+    const range = { fromId: lowestIdAt(this.startedAtMs - LOOK_BACK_MS), untilId: lowestIdAt(this.startedAtMs) };
+    const client = new LogScanClient(dataSource);
+    const routed = await queryRows<FirstRouted>(client, firstRoutedSql(names), FIRST_ROUTED.values(range));
     for (const one of this.expectations) {
-      const isScheduledWithout = scheduled.some(
-        ({ type, destinations }) => type === one.type && !destinations.includes(one.listener),
-      );
-      if (isScheduledWithout || one.wasScheduledWithout) one.fromId = lowestIdAt(wallClockMs());
-      one.wasScheduledWithout = isScheduledWithout;
+      const first = routed.find(({ type, destination }) => type === one.type && destination === one.listener);
+      if (first !== undefined) one.since = new Date(timeOfId(first.id));
     }
+    return Math.min(...this.expectations.map(({ since }) => since.getTime()));
+  }
+
+  /** Webhooks cannot be backfilled, so the report of a deployment's gap would leave nothing to repair. */
+  private countsFromMs({ listener, since, exemptUntilMs }: Expectation): number {
+    const isWebhook = WEBHOOK_DESTINATIONS.includes(listener);
+    return Math.max(exemptUntilMs, isWebhook ? this.startedAtMs + DEPLOYMENT_MS : since.getTime());
+  }
+
+  /** Events that were scheduled before the listener existed lack it. Once they are due, they look like any other. */
+  private async exemptScheduled(): Promise<void> {
+    const earlier = this.scheduled;
+    this.scheduled = await this.sampleScheduled();
+    for (const one of this.expectations) {
+      const lacksListener = ({ type, destinations }: Scheduled): boolean =>
+        type === one.type && !destinations.includes(one.listener);
+      if ([...earlier, ...this.scheduled].some(lacksListener)) one.exemptUntilMs = wallClockMs();
+    }
+  }
+
+  private async sampleScheduled(): Promise<readonly Scheduled[]> {
+    const { dataSource, names } = this.parts;
+    const { isGranted, isUsed } = await readAccess(new DataSourceClient(dataSource), names);
+    return isGranted && isUsed ? queryRows<Scheduled>(new LogScanClient(dataSource), sampleScheduledSql(names)) : [];
   }
 
   private nextPoll(): Promise<void> {
@@ -122,19 +167,22 @@ export class MissedEventWatch implements OnApplicationBootstrap {
   }
 }
 
-function expectationsOf({
-  destinations,
-  remoteDestinations,
-  routes,
-  typesRoutedToNone,
-}: ResolvedOptions): Expectation[] {
-  const listeners = [...destinations.values()].filter((one) => isListener(one) && !remoteDestinations.has(one.name));
-  return listeners.flatMap(({ name }) =>
-    routes
-      .typesTo(name)
-      .filter((type) => !isFiltered(routes, type, name) && !typesRoutedToNone.has(type))
-      .map((type) => ({ listener: name, type, fromId: lowestIdAt(0), wasScheduledWithout: false })),
-  );
+/** None if this process does not check. */
+function expectationsOf(options: ResolvedOptions, startedAtMs: number): Expectation[] {
+  const { destinations, remoteDestinations, routes, typesRoutedToNone, dispatcher, startUpChecks } = options;
+  if (!dispatcher.enabled || dispatcher.schedule === false || startUpChecks === 'off') return [];
+  const listeners = [...destinations.values()].filter(isListener).map(({ name }) => name);
+  // A rename keeps the old listener for a while, behind a `when` that is always false.
+  const routedNames = (type: string): readonly string[] =>
+    routes.destinationsOf(type)?.filter((name) => !(listeners.includes(name) && isFiltered(routes, type, name))) ?? [];
+  return listeners
+    .filter((listener) => !remoteDestinations.has(listener))
+    .flatMap((listener) =>
+      routes
+        .typesTo(listener)
+        .filter((type) => !isFiltered(routes, type, listener) && !typesRoutedToNone.has(type))
+        .map((type) => ({ listener, type, routed: routedNames(type), since: new Date(startedAtMs), exemptUntilMs: 0 })),
+    );
 }
 
 /** Whether each route of the type to the listener has a `when`. */

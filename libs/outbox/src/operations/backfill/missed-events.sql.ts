@@ -1,3 +1,4 @@
+import { milliseconds } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
@@ -9,34 +10,59 @@ import { wasGiven } from './backfill-records.sql.js';
 export const OPEN_GAPS = namedParameters({
   fromId: 'uuid',
   untilId: 'uuid',
-  /** JSON: each `listener` and `type`, with the `fromId` of the events that count. */
+  /** JSON: each `listener` and `type`, `since` when it is expected, the `fromId` of the events that count, and the `routed` names. */
   expectations: 'json',
-  startedAt: 'timestamptz',
+  /** The end of the deployment that has started this process. */
+  deployedId: 'uuid',
+  deploymentMs: 'float8',
 });
+export const FIRST_ROUTED = namedParameters({ fromId: 'uuid', untilId: 'uuid' });
 export const DISMISS_GAP = namedParameters({ destination: 'text', ...AUDIT_TYPES });
 
+/** A subquery: the 10,000 newest events in a range of ids, by primary key. */
+function sampleOf(names: OutboxNames, p: typeof FIRST_ROUTED.placeholders): string {
+  return `select id, type, aggregatetype, destinations, created_at from ${names.event}
+  where id >= ${p.fromId} and id < ${p.untilId} order by id desc limit 10000`;
+}
+
+/** The `id` of the first sampled event of each `type` that went to each `destination`. Locks nothing. No rows: no event. */
+export function firstRoutedSql(names: OutboxNames): string {
+  return `select e.type, d.destination, min(e.id::text) as id
+from (${sampleOf(names, FIRST_ROUTED.placeholders)}) e, unnest(e.destinations) as d(destination) group by 1, 2`;
+}
+
 /**
- * Samples the 10,000 newest events in a range of ids, by primary key, and opens a gap for each listener that lacks one. Locks
- * those listeners' rows, and returns them. No rows: nothing is missing, or the gaps were open already.
+ * Opens a gap for each listener that lacks a sampled event. During the deployment, an event does not count if it went to a name
+ * that is no longer routed, because that may be the listener's old name. Of the replicas of one deployment, any can notice the
+ * gap first, so one that started earlier moves its start back.
+ *
+ * Locks those listeners' rows, and returns them. No rows: nothing is missing, or the gaps were open already.
  */
 export function openGapsSql(names: OutboxNames): string {
   const p = OPEN_GAPS.placeholders;
+  const deployment = milliseconds(p.deploymentMs);
   return `with expected as (
-  select listener, type, "fromId" from json_to_recordset(${p.expectations}) as x(listener text, type text, "fromId" uuid)
+  select listener, type, since, "fromId", routed
+  from json_to_recordset(${p.expectations}) as x(listener text, type text, since timestamptz, "fromId" uuid, routed text[])
 ), sample as materialized (
-  select id, type, aggregatetype, destinations, created_at from ${names.event}
-  where id >= ${p.fromId} and id < ${p.untilId} order by id desc limit 10000
+  ${sampleOf(names, p)}
 ), missing as (
-  select x.listener from expected x join sample e on e.type = x.type left join ${names.destination} t on t.destination = x.listener
-  where t.missed_types is null and e.id >= x."fromId" and e.created_at >= coalesce(t.expected_since, '-infinity')
+  select x.listener, min(least(x.since, e.created_at)) as since
+  from expected x join sample e on e.type = x.type left join ${names.destination} t on t.destination = x.listener
+  where e.id >= x."fromId" and (e.id >= ${p.deployedId} or e.destinations <@ x.routed)
+    and case when t.missed_types is null then e.created_at >= coalesce(t.expected_since, '-infinity')
+      else e.created_at < t.expected_since and x.since > t.expected_since - ${deployment} end
     and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'x.listener')}
+  group by x.listener
 )
 insert into ${names.destination} as t (destination, missed_types, expected_since)
-select listener, array_agg(type order by type), ${p.startedAt} from expected where listener in (select listener from missing)
-group by listener order by listener
+select listener, array_agg(x.type order by x.type), date_trunc('milliseconds', m.since) from missing m join expected x using (listener)
+group by listener, m.since order by listener
 on conflict (destination) do update
-set missed_types = excluded.missed_types, expected_since = greatest(t.expected_since, excluded.expected_since)
+set missed_types = coalesce(t.missed_types, excluded.missed_types),
+  expected_since = case when t.missed_types is null then greatest(t.expected_since, excluded.expected_since) else excluded.expected_since end
 where t.missed_types is null
+  or excluded.expected_since < t.expected_since and excluded.expected_since > t.expected_since - ${deployment}
 returning destination, missed_types, expected_since`;
 }
 
@@ -63,10 +89,11 @@ export function hasGaps(names: OutboxNames): string {
   return `exists (select from ${names.destination} where missed_types is not null)`;
 }
 
-/** A condition: a listener with a gap lacks the event `e`. Its age is ignored, because the gap may be older than is known. */
+/** A condition: a listener with a gap lacks the event `e`, which was emitted after its start and before its removal. */
 export function isMissed(names: OutboxNames): string {
   return `(${hasGaps(names)} and ${IS_APPLICATION_EVENT} and (select true from ${names.destination} g
-    where e.type = any (g.missed_types) and not ${wasGiven(names, 'e', 'g.destination')} limit 1) is not null)`;
+    where e.type = any (g.missed_types) and e.created_at >= g.expected_since
+      and e.created_at < coalesce(g.unconfigured_at, 'infinity') and not ${wasGiven(names, 'e', 'g.destination')} limit 1) is not null)`;
 }
 
 /**
