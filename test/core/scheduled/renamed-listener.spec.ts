@@ -11,6 +11,7 @@ import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/schedule
 import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/delivery-checks.js';
 import { examinedAt } from '../../../libs/outbox/src/operations/doctor/examined.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { shellWords } from '../../cli/shell.js';
 import { explain } from '../../support/query-plan.js';
 import { ItemSold, Mail, sell, useApplications } from '../listeners/listener-app.js';
 
@@ -41,6 +42,36 @@ async function startRenamed(): Promise<TestingModule> {
   await before.close();
   return start({ outbox: automatic(), providers: [Reminder] });
 }
+
+it.each(['the startup', 'health', 'status', 'doctor', 'retire'])(
+  'the first advice of %s after a plain rename gives the queued events to the new name',
+  async (source) => {
+    const before = await start({ outbox: automatic(), providers: [Mail] });
+    await before.get(OutboxDispatcher).drain();
+    await sell(before, 12);
+    await before.get(DataSource).query("update outbox_delivery set available_at = now() - interval '1 hour'");
+    await before.close();
+    const app = await start({ outbox: automatic(), providers: [Reminder] });
+    await app.get(OutboxDispatcher).drain();
+    const env = { DATABASE_URL: urlOf(app) };
+    async function advice(): Promise<string> {
+      if (source === 'the startup') return logs.join('\n');
+      if (source === 'health') return (await healthOf(app)).destinations.flatMap(({ reasons }) => reasons).join();
+      const { out, err } = await outboxHere(source === 'retire' ? [source, 'mail', '--dry-run'] : [source], { env });
+      return `${err}${out}`;
+    }
+    const text = await advice();
+    expect(text).toMatch(/^(?:(?!discard).)*If mail was renamed.*discard/s);
+    for (const [, command = ''] of text.matchAll(/`outbox ((?:pause|backfill) .*?)`/g)) {
+      const words = shellWords(command.replace('NEW_NAME', 'reminder')) ?? [];
+      expect(await outboxHere(words, { env, answers: true })).toMatchObject({ code: 0 });
+    }
+    await outboxHere(['retire', 'mail', '--reason', 'renamed', '--yes'], { env });
+    await app.get(OutboxDispatcher).drain();
+    expect(app.get(Reminder).seen).toHaveLength(12);
+    expect(await healthOf(app)).toMatchObject({ status: 'up' });
+  },
+);
 
 it('events that are scheduled for a renamed listener are reported at startup, and by health, status and doctor', async () => {
   const app = await startRenamed();

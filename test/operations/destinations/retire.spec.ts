@@ -65,11 +65,34 @@ async function startWithLeftovers(old = new MemoryTransport({ respond: () => ({ 
 type Leftovers = Awaited<ReturnType<typeof startWithLeftovers>>;
 
 describe('retiring a destination', () => {
-  it('that is paused for a rename names the backfill before it asks', async () => {
+  it('offers the rename before it asks, paused or not, unless nothing is left', async () => {
     const app = await startWithLeftovers();
-    expect((await app.cli('retire', 'old', '--dry-run')).err).not.toContain('--replaces');
+    const warned = async () => (await app.cli('retire', 'old', '--dry-run')).err;
+    expect(await warned()).toMatch(
+      /^If old was renamed, .*outbox pause old .*outbox backfill NEW_NAME --replaces old /,
+    );
     await app.destinations.pause('old', byHand);
-    expect((await app.cli('retire', 'old', '--dry-run')).err).toContain('--replaces');
+    expect(await warned()).toMatch(/^If old was renamed, [^`]*`outbox backfill NEW_NAME --replaces old /);
+    await app.cli(...RETIRE);
+    expect(await warned()).not.toContain('renamed');
+  });
+
+  it('discards only what its preview has counted, although more arrives before the confirmation', async () => {
+    const app = await startWithLeftovers();
+    const later: string[] = [];
+    const whileAsking = async () => {
+      later.push(...(await app.emit([step('c', 1)])), ...(await app.emit([skippable('d', 1)], TOMORROW)));
+    };
+    const args = ['retire', 'old', '--reason', 'removed', '--url', app.database.url];
+    expect(await outboxHere(args, { answers: true, whileAsking })).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(
+        /^Discarded 1 queued event, 1 dead letter and its share of 2 scheduled events.\nNot discarded: 2 events/,
+      ),
+    });
+    const left = await app.database.query(`select event_id as id from outbox_delivery where destination = 'old'
+      union all select id from outbox_event_scheduled where 'old' = any (destinations)`);
+    expect(left).toEqual(later.map((id) => ({ id })));
   });
 
   it('removes its queue, dead letters and share of scheduled events, and other destinations keep theirs', async () => {

@@ -24,7 +24,7 @@ export function connectionFlags(connection: ConnectionOptions): string {
 
 const SHELL_WORD = String.raw`(?:[\w.:/@-]|'[^']*'|\\')+`;
 
-/** A command in backticks or double quotes, or the result of `retireCommand`. One with a `<placeholder>` does not match. */
+/** A command in backticks or double quotes, or the `retire` of `leftoverAdvice`. One with a `<placeholder>` does not match. */
 const ADVISED_COMMAND = new RegExp(
   `(?<=[\`"])outbox(?: ${SHELL_WORD})+(?=[\`"])|outbox retire ${SHELL_WORD} --reason '[^']*'(?: --schema ${SHELL_WORD})?`,
   'g',

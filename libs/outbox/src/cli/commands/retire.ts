@@ -1,9 +1,10 @@
 import { printable } from '../../core/support/log-text.js';
 import { CUSTOMERS_LOSE_MESSAGES } from '../../operations/dead-letters/external-dead-letters.js';
+import { renameAdvice } from '../../operations/destinations/leftover-advice.js';
 import type { RetirementPreview } from '../../operations/destinations/retirement.js';
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { commandLine } from '../command-line.js';
+import { commandLine, forSameTables } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { requireKnownDestination } from '../selection.js';
 import { pluralize, table } from '../terminal.js';
@@ -19,8 +20,12 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
   const name = printable(destination);
   const { destinations } = await session.outbox();
   await requireKnownDestination(destination, session);
-  const preview = await destinations.previewRetirement(destination);
+  const plan = await destinations.planRetirement(destination);
+  const { preview } = plan;
+  const dropped = preview.pending + preview.dead + preview.scheduled;
   const isPaused = (await destinations.list()).some((state) => state.destination === destination && state.pause);
+  const rename = renameAdvice(destination, session.outboxNames.schema, { isPaused });
+  if (dropped > 0 && rename !== undefined) terminal.log(printable(forSameTables(rename, options)));
   if (preview.mayBeServed) {
     terminal.log(
       `Warning: a running dispatcher may still have ${name}. It then stays listed, and receives new events.`,
@@ -28,12 +33,6 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
   } else if (isPaused) {
     terminal.log(`Warning: this also ends the pause of ${name}. If a process still has it, pause it again.`);
   }
-  if (isPaused && preview.pending > 0) {
-    terminal.log(
-      `Warning: if you are renaming ${name}, first backfill the new name with --replaces, or it misses these events.`,
-    );
-  }
-  const dropped = preview.pending + preview.dead + preview.scheduled;
   if (dropped > 0 && (await destinations.listExternal()).includes(destination)) {
     terminal.log(
       `Warning: this discards ${pluralize(dropped, 'message')} for customers' endpoints. ${CUSTOMERS_LOSE_MESSAGES}`,
@@ -45,9 +44,9 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
     options,
     terminal,
     async () => {
-      const result = await destinations.retire(destination, change);
+      const result = await destinations.retireAsPlanned(destination, change, plan);
       const again = commandLine(['retire', destination], { reason: options.reason }, options);
-      const left = `\nNot discarded: ${pluralize(result.remaining, 'event')} in flight, locked or still arriving. Run again:\n  ${again}`;
+      const left = `\nNot discarded: ${pluralize(result.remaining, 'event')} in flight, locked or not in the preview. Run again:\n  ${again}`;
       const hasProblem = result.remaining > 0;
       return {
         data: { destination, ...result },

@@ -7,7 +7,7 @@ import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './destinations.sql.js';
 import { listIfAccessible, listUnconfigured, requireDestination } from './known-destinations.js';
-import { Retirement, type RetirementPreview, type RetirementResult } from './retirement.js';
+import { Retirement, type RetirementPlan, type RetirementPreview, type RetirementResult } from './retirement.js';
 
 /** The state of a destination, shared by all dispatchers. */
 export interface DestinationState {
@@ -118,7 +118,18 @@ export class DestinationService {
    * @throws ConfigurationError for an unknown destination, or a role that may not change scheduled events.
    */
   async previewRetirement(destination: string): Promise<RetirementPreview> {
-    return (await this.retirementOf('previewRetirement', destination)).preview();
+    return (await this.planRetirement(destination)).preview;
+  }
+
+  /** @internal A preview that an operator can confirm. */
+  async planRetirement(destination: string): Promise<RetirementPlan> {
+    return (await this.retirementOf('previewRetirement', destination)).plan();
+  }
+
+  /** @internal Like `retire`, but removes only what the plan has counted. */
+  async retireAsPlanned(destination: string, change: ManualChange, plan: RetirementPlan): Promise<RetirementResult> {
+    checkChange('retire', change);
+    return (await this.retirementOf('retire', destination)).retire(change, plan);
   }
 
   /**
@@ -131,7 +142,8 @@ export class DestinationService {
    */
   async retire(destination: string, change: ManualChange): Promise<RetirementResult> {
     checkChange('retire', change);
-    return (await this.retirementOf('retire', destination)).retire(change);
+    const retirement = await this.retirementOf('retire', destination);
+    return retirement.retire(change, await retirement.plan());
   }
 
   private async retirementOf(action: string, destination: string): Promise<Retirement> {

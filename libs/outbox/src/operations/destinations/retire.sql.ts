@@ -12,21 +12,23 @@ import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 
-const BATCH = { destination: 'text', operation: 'int', limit: 'int' } as const;
+const BATCH = { destination: 'text', operation: 'int' } as const;
 
-export const RETIRE_SCHEDULED = namedParameters({ ...BATCH, before: 'uuid', actor: 'text', reason: 'text' });
-export const RETIRE_QUEUED = namedParameters({ ...BATCH, before: 'bigint' });
+export const RETIRE_SCHEDULED = namedParameters({ ...BATCH, ids: 'uuid[]', actor: 'text', reason: 'text' });
+export const RETIRE_QUEUED = namedParameters({ ...BATCH, ids: 'bigint[]' });
 
 const IS_LEASED = 'coalesce(d.lease_until >= now(), false)';
 
 /**
  * One row: what the queue has for destination $1, what the WAL relay may still add, and whether a dispatcher may have the
- * destination. Reads the queue, and the log only in WAL mode. Locks nothing.
+ * destination. `ids` lists the pending and dead deliveries in descending order, so that removing a dead letter does not release
+ * its followers to a running dispatcher. Reads the queue, and the log only in WAL mode. Locks nothing.
  */
 export function countQueuedSql(names: OutboxNames): string {
   return `select count(*) filter (where d.status = ${PENDING} and not ${IS_LEASED})::int as pending,
   count(*) filter (where d.status = ${PENDING} and ${IS_LEASED})::int as in_flight,
   count(*) filter (where d.status = ${DEAD})::int as dead,
+  string_agg(d.id::text, ',' order by d.id desc) filter (where d.status = ${DEAD} or d.status = ${PENDING} and not ${IS_LEASED}) as ids,
   (select count(*)::int from ${names.event} e
     where ${mayBeUnread(names)} and $1::text = any (e.destinations) and ${isUnread(names, 'e')}
       and not exists (select from ${names.delivery} q where q.event_id = e.id and q.destination = $1)
@@ -36,9 +38,10 @@ export function countQueuedSql(names: OutboxNames): string {
 from ${names.delivery} d where d.destination = $1`;
 }
 
-/** One row: the events that are scheduled for destination $1, and those that others await too. Reads the table; locks nothing. */
+/** One row: the events that are scheduled for destination $1, their `ids`, and those that others await too. Reads the table; locks nothing. */
 export function countScheduledShareSql(names: OutboxNames): string {
-  return `select count(*)::int as scheduled, count(*) filter (where $1::text <> any (destinations))::int as shared
+  return `select count(*)::int as scheduled, count(*) filter (where $1::text <> any (destinations))::int as shared,
+  string_agg(id::text, ',') as ids
 from ${names.scheduled} where $1::text = any (destinations)`;
 }
 
@@ -54,16 +57,16 @@ function countInAudit(names: OutboxNames, operation: string): string {
 }
 
 /**
- * Takes the destination out of the next `limit` scheduled events, by descending primary key, and cancels those that it alone
+ * Takes the destination out of the scheduled events `ids`, by primary key, and cancels those that it alone
  * awaited. The cancellations are recorded like the application's, which the search shows and the audit log's list omits.
- * Skips locked events. One row; `last` is null at the end.
+ * Skips locked events. One row.
  */
 export function retireScheduledSql(names: OutboxNames): string {
   const p = RETIRE_SCHEDULED.placeholders;
   return `with locked as materialized (
   select id, ${p.destination} <> any (destinations) as is_shared from ${names.scheduled}
-  where ${p.destination} = any (destinations) and (${p.before} is null or id < ${p.before})
-  order by id desc limit ${p.limit} for update skip locked
+  where ${p.destination} = any (destinations) and id = any (${p.ids})
+  for update skip locked
 ), narrowed as (
   update ${names.scheduled} set destinations = array_remove(destinations, ${p.destination})
   where id = any (array(select id from locked where is_shared))
@@ -74,21 +77,16 @@ export function retireScheduledSql(names: OutboxNames): string {
   insert into ${names.operation} (actor, action, reason, details, affected)
   select ${p.actor}, ${APPLICATION_CANCEL}, ${p.reason}, ${CANCELLATION_DETAILS}, 1 from canceled c
 ), ${countInAudit(names, p.operation)}
-select count(*)::int as scheduled, (select id::text from locked order by locked.id limit 1) as last from locked`;
+select count(*)::int as scheduled from locked`;
 }
 
-/**
- * Archives the next `limit` undelivered deliveries of the destination as discarded. It goes by descending primary key, so
- * that removing a dead letter does not release its followers to a running dispatcher. Skips leased and locked deliveries.
- * One row; `last` is null at the end.
- */
+/** Archives the undelivered deliveries `ids` as discarded, by primary key. Skips leased and locked ones. One row. */
 export function retireQueuedSql(names: OutboxNames): string {
   const p = RETIRE_QUEUED.placeholders;
   return `with locked as materialized (
   select d.id, d.status from ${names.delivery} d
-  where d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
-    and (${p.before} is null or d.id < ${p.before})
-  order by d.id desc limit ${p.limit} for update skip locked
+  where d.id = any (${p.ids}) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
+  for update skip locked
 ), removed as (
   delete from ${names.delivery} where id = any (array(select id from locked))
   returning id, event_id, destination, attempts, history, is_erased
@@ -96,8 +94,7 @@ export function retireQueuedSql(names: OutboxNames): string {
   insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
   select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from removed where not is_erased
 ), ${countInAudit(names, p.operation)}
-select count(*) filter (where status = ${PENDING})::int as pending, count(*) filter (where status = ${DEAD})::int as dead,
-  min(id)::text as last
+select count(*) filter (where status = ${PENDING})::int as pending, count(*) filter (where status = ${DEAD})::int as dead
 from locked`;
 }
 

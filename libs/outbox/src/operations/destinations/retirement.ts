@@ -1,9 +1,8 @@
-import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { suggestedCommand } from '../../core/support/log-text.js';
 import * as sql from './retire.sql.js';
 
 const RETIRED_AT_ONCE = 1000;
@@ -36,9 +35,11 @@ export interface RetirementResult {
   readonly remaining: number;
 }
 
-/** The command that a message about leftovers suggests. */
-export function retireCommand(destination: string, quotedSchema: string): string {
-  return suggestedCommand(['retire', destination, '--reason', RETIRE_REASON], quotedSchema);
+/** A preview, and the ids of what it counts as removable. */
+export interface RetirementPlan {
+  readonly preview: RetirementPreview;
+  readonly scheduledIds: readonly string[];
+  readonly deliveryIds: readonly string[];
 }
 
 /** Removes what waits for one destination. Each batch commits by itself, so a repetition after a crash finishes the work. */
@@ -52,13 +53,13 @@ export class Retirement {
   ) {}
 
   /** The schedule is read before the queue, so that an event that becomes due meanwhile is still counted. */
-  async preview(): Promise<RetirementPreview> {
+  async plan(): Promise<RetirementPlan> {
     const { client, names, destination } = this;
     const share = (await this.usesSchedule())
       ? (await client.query(sql.countScheduledShareSql(names), [destination])).rows[0]
-      : { scheduled: 0, shared: 0 };
+      : { scheduled: 0, shared: 0, ids: null };
     const [queue] = (await client.query(sql.countQueuedSql(names), [destination])).rows;
-    return {
+    const preview = {
       pending: Number(queue?.pending),
       inFlight: Number(queue?.in_flight),
       dead: Number(queue?.dead),
@@ -67,39 +68,29 @@ export class Retirement {
       unread: Number(queue?.unread),
       mayBeServed: queue?.may_be_served === true || this.configured.includes(destination),
     };
+    return { preview, scheduledIds: idsOf(share?.ids), deliveryIds: idsOf(queue?.ids) };
   }
 
-  async retire(change: ManualChange): Promise<RetirementResult> {
+  /** Removes only what the plan lists. Whatever has arrived since counts as `remaining`. */
+  async retire(change: ManualChange, { scheduledIds, deliveryIds }: RetirementPlan): Promise<RetirementResult> {
     const { client, names, destination } = this;
-    const usesSchedule = await this.usesSchedule();
     const { rows } = await client.query(sql.beginRetirementSql(names), operationValues(change, { destination }));
-    const batch = { destination, operation: rows[0]?.id, limit: RETIRED_AT_ONCE };
+    const batch = { destination, operation: rows[0]?.id };
     const removed = { pending: 0, dead: 0, scheduled: 0 };
-    if (usesSchedule) {
-      const values = (before: unknown): unknown[] =>
-        sql.RETIRE_SCHEDULED.values({ ...batch, before, actor: change.by, reason: change.reason });
-      for await (const row of this.batches(sql.retireScheduledSql(names), values))
-        removed.scheduled += Number(row.scheduled);
+    for (const ids of batchesOf(scheduledIds)) {
+      const values = sql.RETIRE_SCHEDULED.values({ ...batch, ids, actor: change.by, reason: change.reason });
+      const [row] = (await client.query(sql.retireScheduledSql(names), values)).rows;
+      removed.scheduled += Number(row?.scheduled);
     }
-    const values = (before: unknown): unknown[] => sql.RETIRE_QUEUED.values({ ...batch, before });
-    for await (const row of this.batches(sql.retireQueuedSql(names), values)) {
-      removed.pending += Number(row.pending);
-      removed.dead += Number(row.dead);
+    for (const ids of batchesOf(deliveryIds)) {
+      const [row] = (await client.query(sql.retireQueuedSql(names), sql.RETIRE_QUEUED.values({ ...batch, ids }))).rows;
+      removed.pending += Number(row?.pending);
+      removed.dead += Number(row?.dead);
     }
-    const left = await this.preview();
+    const { preview: left } = await this.plan();
     const remaining = countLeftovers(left);
     if (remaining === 0 && !left.mayBeServed) await client.query(sql.forgetDestinationSql(names), [destination]);
     return { ...removed, remaining };
-  }
-
-  /** Repeats a statement below the `last` key that it returned, so that new events cannot keep it going. */
-  private async *batches(statement: string, values: (before: unknown) => unknown[]): AsyncIterable<SqlRow> {
-    for (let before: unknown = null; ; ) {
-      const [row] = (await this.client.query(statement, values(before))).rows;
-      if (row === undefined || row.last === null) return;
-      yield row;
-      before = row.last;
-    }
   }
 
   private async usesSchedule(): Promise<boolean> {
@@ -109,6 +100,14 @@ export class Retirement {
       `this role cannot retire a destination, because it may not change scheduled events. Grant it select, update and delete on ${this.names.scheduled} and ${this.names.dedupe}. Nothing was changed.`,
     );
   }
+}
+
+function idsOf(list: unknown): string[] {
+  return typeof list === 'string' ? list.split(',') : [];
+}
+
+function* batchesOf(ids: readonly string[]): Iterable<string[]> {
+  for (let from = 0; from < ids.length; from += RETIRED_AT_ONCE) yield ids.slice(from, from + RETIRED_AT_ONCE);
 }
 
 function countLeftovers({ pending, inFlight, dead, scheduled, unread }: RetirementPreview): number {

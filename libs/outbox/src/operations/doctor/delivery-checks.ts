@@ -3,7 +3,7 @@ import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import { ALLOW_ENDPOINTS } from '../../core/database/hidden-endpoints.js';
 import { groupBy } from '../../core/support/group-by.js';
 import { DAY_MS } from '../../core/support/timing.js';
-import { retireCommand } from '../destinations/retirement.js';
+import { leftoverAdvice } from '../destinations/leftover-advice.js';
 import { type Check, ok, problem, warning } from './finding.js';
 import { durationInWords, namesInWords } from './in-words.js';
 
@@ -130,7 +130,7 @@ export const orphansCheck: Check = {
     const owner = options === undefined ? 'no running dispatcher has' : 'this configuration does not define';
     return report(
       `events are queued or scheduled for ${namesInWords(unknown)}, which ${owner}`,
-      `Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. To discard them, run: ${unknown.map((name) => retireCommand(name, outbox.names.schema)).join('; ')}`,
+      leftoverAdvice(unknown, outbox.names.schema),
     );
   },
 };

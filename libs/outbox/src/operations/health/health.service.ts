@@ -7,7 +7,7 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';
 import { missedEventAdvice } from '../backfill/missed-event-advice.js';
-import { retireCommand } from '../destinations/retirement.js';
+import { leftoverAdvice } from '../destinations/leftover-advice.js';
 import { durationInWords } from '../doctor/in-words.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog.service.js';
@@ -27,7 +27,7 @@ export interface HealthThresholds {
   readonly laggingAfterMs?: number;
 }
 
-/** `degraded`: an operator should check the reasons. `down`: events are due but none is delivered, or a listener misses events. */
+/** `degraded`: an operator should check the reasons. `down`: events are due but none is delivered. */
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /**
@@ -140,7 +140,7 @@ export function assessDestination(
     found.set('missed events', missedEventAdvice({ destination, missedTypes, expectedSince }, signs.schema));
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
-  const isDown = isStalled || found.has('missed events') || worstOf(obstacles) === 'down';
+  const isDown = isStalled || worstOf(obstacles) === 'down';
   const status = isDown ? 'down' : found.size > 0 ? 'degraded' : 'up';
   return {
     destination,
@@ -169,7 +169,7 @@ function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
 }
 
 function unconfiguredReason({ destination, schema, hasScheduledOrphans }: VitalSigns): string {
-  return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or discard them with: ${retireCommand(destination, schema)}`;
+  return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name. ${leftoverAdvice([destination], schema)}`;
 }
 
 function blockedReason(holder: NonNullable<VitalSigns['holder']>, { destination, schema }: VitalSigns): string {
