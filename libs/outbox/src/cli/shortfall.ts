@@ -15,7 +15,7 @@ export function leftOutText(overtaken: readonly OvertakenEvent[]): string {
   const text = describeOvertaken(overtaken);
   return text === undefined
     ? ''
-    : `\n${printable(text)} To accept that, pass --allow-out-of-order. Otherwise, leave such an event discarded, or discard its dead letter.`;
+    : `\n${printable(text)} Compare such an event with its aggregate's current data first. If it is still needed, pass --allow-out-of-order. Otherwise, leave it discarded, or discard its dead letter.`;
 }
 
 export function leftOutData(overtaken: readonly OvertakenEvent[]): object {

@@ -110,6 +110,10 @@ export function reportLeftOut(events: readonly OvertakenEvent[], { onLeftOut }: 
   onLeftOut?.(events);
   if (onLeftOut !== undefined || events.length === 0) return;
   const ids = events.slice(0, MOST_NAMED).map(({ eventId }) => eventId);
-  const fields = { count: events.length, ids: ids.join(), step: 'to send them anyway, set allowOutOfOrder' };
+  const fields = {
+    count: events.length,
+    ids: ids.join(),
+    step: 'compare them with the current data first; to send them anyway, set allowOutOfOrder',
+  };
   new Logger('Outbox').warn(logLine('overtaken events left out', fields));
 }

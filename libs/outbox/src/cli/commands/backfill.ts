@@ -187,7 +187,7 @@ function olderLeftOut(older: number): string {
 }
 
 function leftOut(preview: BackfillPreview): string {
-  return `Left out: ${pluralize(preview.outOfOrder, 'ordered event')} that would follow a newer one of the same aggregate${examplesOf(preview)}. To accept that, pass --allow-out-of-order.`;
+  return `Left out: ${pluralize(preview.outOfOrder, 'ordered event')} that would follow a newer one of the same aggregate${examplesOf(preview)}. Check first that the destination can apply such an event late, and then pass --allow-out-of-order.`;
 }
 
 function examplesOf({ outOfOrderExamples = [] }: BackfillPreview): string {

@@ -75,7 +75,7 @@ export async function leftOutLines(
   if (ids.length > MOST_NAMED) lines.push(`Other messages that were left out: ${ids.length - MOST_NAMED}.`);
   if (named.some(({ heldBy }) => heldBy === undefined))
     lines.push(
-      'Such a message stays parked. To apply it over newer data, redrive it with --allow-out-of-order. Otherwise, discard it.',
+      "Such a message stays parked. Compare it with its aggregate's current data first. To apply it over newer data, redrive it with --allow-out-of-order. Otherwise, discard it.",
     );
   return lines;
 }

@@ -48,7 +48,7 @@ function checkRemoteWindow(outbox: ExaminedOutbox, deadMs: number | undefined): 
   if (deadMs !== undefined && deadMs > sentMs) {
     return warning(
       `a dead letter has waited for ${words(deadMs)}; a redrive may apply it twice at a consumer with a shorter dedupe window`,
-      'Redrive or discard old dead letters, and set "dedupeWindowMs" of the consumers accordingly.',
+      'Check whether the consumer has applied an old dead letter before you redrive or discard it, and set "dedupeWindowMs" of the consumers accordingly.',
     );
   }
   return ok(`the longest redelivery is ${words(sentMs)}: "dedupeWindowMs" of every consumer must be longer`);
@@ -124,7 +124,7 @@ export const oldDeadLettersCheck: Check = {
     );
     return warning(
       `dead letters keep retention from removing events older than ${words(retainForMs)}: ${namesInWords(places)}`,
-      'Redrive or discard them. `outbox dead-letters list` shows them, and selects by --destination and --endpoint.',
+      '`outbox dead-letters list` shows them, and selects by --destination and --endpoint. Fix their cause and redrive them. Discard only those that are no longer needed.',
     );
   },
 };

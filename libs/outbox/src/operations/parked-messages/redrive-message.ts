@@ -47,7 +47,7 @@ export class NoHandlerError extends ConfigurationError {
 
   constructor({ id, source, consumer, eventType }: ParkedMessage) {
     super(
-      `parked message ${id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
+      `parked message ${id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler. Discard it only if no application will take it.`,
     );
   }
 }
