@@ -409,12 +409,13 @@ describe('a correct deployment opens no gap', () => {
     expect(await check()).toEqual([]);
   });
 
-  it('for an event that was scheduled before the listener, and is due when the process starts', async () => {
+  it('for an event that was scheduled before the listener, and is due before the first check', async () => {
     const old = await startShop();
     const outbox = old.get(OutboxService);
     await outbox.transaction(() => outbox.emit(Object.assign(new ItemSold(), { sku: 'lamp' }), { delayMs: 90_000 }));
     await old.get(DataSource).query('update outbox_event_scheduled set due_at = now()');
     await old.close();
+    aheadMs += MINUTE_MS;
     holdsFirstCheck = true;
     const { query, check } = await startIndex({}, { minutes: 0, providers: [recordingListener('mail').provider] });
     await eventually(async () => expect(await query('select from outbox_event')).toHaveLength(1));

@@ -80,7 +80,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     shutdown.stopFirst(() => this.recurrence.stop());
   }
 
-  /** Call it before the dispatcher starts, which at once takes the scheduled events that are due. Never rejects. */
+  /** Call it before the dispatcher starts, because scheduled events can become due before the first check. Never rejects. */
   async prepare(): Promise<void> {
     if (expectationsOf(this.parts.options, 0).length === 0) return;
     // The first check samples again, and the startup checks name the likely causes of a failure.
