@@ -73,6 +73,29 @@ it.each(['the startup', 'health', 'status', 'doctor', 'retire'])(
   },
 );
 
+it('the steps of the manual after a plain rename also move dead letters and scheduled events', async () => {
+  const app = await startRenamed();
+  const query = (sql: string) => app.get(DataSource).query(sql);
+  const drain = () => app.get(OutboxDispatcher).drain();
+  async function run(...words: string[]): Promise<void> {
+    expect(await outboxHere([...words, '--reason', 'rename', '--yes', '--url', urlOf(app)])).toMatchObject({ code: 0 });
+  }
+  await sell(app);
+  await query(
+    "update outbox_event set destinations = '{mail}'; update outbox_delivery set destination = 'mail', status = 1",
+  );
+  await drain();
+  await run('pause', 'mail');
+  await run('dead-letters', 'redrive', '--destination', 'mail');
+  await run('backfill', 'reminder', '--replaces', 'mail');
+  await query('update outbox_event_scheduled set due_at = now()');
+  await drain();
+  await run('backfill', 'reminder', '--replaces', 'mail');
+  await run('retire', 'mail');
+  await drain();
+  expect(app.get(Reminder).seen).toEqual(['lamp', 'sofa']);
+});
+
 it('events that are scheduled for a renamed listener are reported at startup, and by health, status and doctor', async () => {
   const app = await startRenamed();
   // With startUpChecks: 'refuse', a problem would stop an application that shares the tables with another.
