@@ -164,6 +164,18 @@ describe('a listener that the emitting process does not know', () => {
     expect(await outbox('status', '--strict')).toMatchObject({ code: 0 });
   });
 
+  it('is down if it still misses events ten minutes after its start, until it has them', async () => {
+    const { store, check, health, query } = await startIndex();
+    await store(['mail']);
+    await check();
+    await query("update outbox_destination set expected_since = now() - interval '9 minutes'");
+    expect(await health()).toMatchObject(DEGRADED);
+    await query("update outbox_destination set expected_since = now() - interval '11 minutes'");
+    expect(await health()).toMatchObject({ status: 'down', conditions: ['missed events'] });
+    await query("update outbox_event set destinations = '{mail,index}'");
+    expect(await health()).toMatchObject(DEGRADED);
+  });
+
   it('stays reported after a backfill that leaves events out, and while it is paused', async () => {
     const { app, store, check, health, outbox, query } = await startIndex();
     await store(['mail']);
@@ -595,7 +607,6 @@ it('the check reads a bounded sample of a large log and of many scheduled events
         { listener: 'mail', type: 'item.sold', since: new Date(), fromId: lowestIdAt(0), routed: ['mail'] },
       ]),
       deployedId: lowestIdAt(0),
-      deploymentMs: 10 * MINUTE_MS,
     });
     const range = FIRST_ROUTED.values({ fromId: lowestIdAt(0), untilId: lowestIdAt(Date.now()) });
     expect(await mostRowsRead(firstRoutedSql(names), range)).toBe(10_000);

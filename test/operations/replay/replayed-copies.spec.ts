@@ -1,4 +1,4 @@
-import { DeadLetterService, EventLogService, ReplayService } from 'nestjs-transactional-outbox';
+import { DeadLetterService, DestinationService, EventLogService, ReplayService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -45,6 +45,14 @@ async function start({
 }
 
 describe('discarding the replay of an event', () => {
+  it('leaves it delivered if the destination is retired', async () => {
+    const app = await start();
+    await app.deliver(step('A', 1));
+    await app.replays.replay(STEPS, byHand);
+    expect(await app.module.get(DestinationService).retire('shipping', byHand)).toMatchObject({ pending: 1 });
+    expect(await app.state()).toBe('delivered');
+  });
+
   it.each(['delete', 'keep', 'archive'] as const)(
     'leaves it delivered, also after a redrive, with the completion %s',
     async (completion) => {

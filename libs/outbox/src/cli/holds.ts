@@ -1,9 +1,10 @@
 import { describeError, printable } from '../core/support/log-text.js';
+import { renameAdvice } from '../operations/destinations/leftover-advice.js';
 import { RETIRE_REASON } from '../operations/destinations/retirement.js';
 import type { RetryFilter } from '../operations/search/event-views.js';
 import type { Hold } from '../operations/search/held-deliveries.sql.js';
 import type { Invocation } from './command.js';
-import { commandLine } from './command-line.js';
+import { commandLine, forSameTables } from './command-line.js';
 import type { RecordedChangeOptions } from './confirm.js';
 import type { Session } from './session.js';
 
@@ -45,8 +46,13 @@ export function describeHold(
     case 'paused':
       return `${name} is paused, so nothing is sent until you run:\n  ${commandLine(['resume', destination], { reason }, options)}`;
     case 'unconfigured':
-      return `No dispatcher is known to have the destination ${name}, so nothing is sent. Start one that has it. Only if it is gone for good, discard all of its queued events, dead letters and scheduled events:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
+      return `No dispatcher is known to have the destination ${name}, so nothing is sent. Start one that has it. ${renameStep(destination, options)}Only if it is gone for good, discard all of its queued events, dead letters and scheduled events:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
     case 'breaker':
       return `Events for ${name} wait for an open circuit breaker. To try the receiver now, and end the backoff of its retrying events, run:\n  ${commandLine(['events', 'retry'], { destination, endpoint, reason }, options)}`;
   }
+}
+
+function renameStep(destination: string, options: Change['options']): string {
+  const advice = renameAdvice(destination);
+  return advice === undefined ? '' : `${printable(forSameTables(advice, options))} `;
 }

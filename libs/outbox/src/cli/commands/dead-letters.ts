@@ -72,7 +72,9 @@ async function redrive(call: Invocation<Change & OutOfOrder & Repeats>): Promise
   const { limit, perSecond, allowOutOfOrder, allowRepeats, dedupeWindow: dedupeWindowMs } = options;
   const repeats = await deadLetters.describeRepeats(filter, { allowRepeats, dedupeWindowMs });
   if (repeats !== undefined) {
-    throw new Failure(`nothing was redriven. ${printable(repeats)} Discard them, or pass --allow-repeats.`);
+    throw new Failure(
+      `nothing was redriven. ${printable(repeats)} Check whether their receiver has them. If it has, discard them. Otherwise, pass --allow-repeats.`,
+    );
   }
   const plan = await deadLetters.planRedrive(filter, { allowOutOfOrder });
   let { overtaken } = plan;

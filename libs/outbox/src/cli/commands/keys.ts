@@ -80,14 +80,14 @@ function adviseOnRetrying(
   connection: ConnectionOptions,
 ): string {
   const flags = { destination, 'aggregate-type': aggregateType, 'aggregate-id': aggregateId, reason };
+  const onEvent = (verb: string): string =>
+    commandLine(['events', verb, heldBy.eventId], { destination, reason }, connection);
   const passing = `It is deferred. To keep it, and let later events pass it:\n  ${commandLine(['keys', 'release'], flags, connection)}`;
-  const advice = [
-    `An aggregate waits for event ${heldBy.eventId}, which is still retried. Retry it now, or discard it so that later events continue:`,
-    ...['retry', 'discard'].map((verb) =>
-      commandLine(['events', verb, heldBy.eventId], { destination, reason }, connection),
-    ),
-  ].join('\n  ');
-  return heldBy.isDeferred ? `${advice}\n${passing}` : advice;
+  return [
+    `An aggregate waits for event ${heldBy.eventId}, which is still retried. Fix the cause, and retry it now:\n  ${onEvent('retry')}`,
+    ...(heldBy.isDeferred ? [passing] : []),
+    `If it is no longer needed, discard it so that later events continue:\n  ${onEvent('discard')}`,
+  ].join('\n');
 }
 
 function blockedKeyTable(keys: readonly BlockedKey[]): string {

@@ -11,13 +11,15 @@ export const OUT_OF_ORDER_HEADER = 'allow-out-of-order';
 export const STALE_EVENT = 'STALE_EVENT';
 
 /** Ends the error of a delivered event that is itself certainly stale. */
-export const STALE_STEP = 'Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
+export const STALE_STEP =
+  "Compare it with its aggregate's data. Then redrive it with --allow-out-of-order to apply it anyway, or discard it.";
 
 /**
  * The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. Keep the
  * wording: it is the only sign of staleness between a sender and a receiver of which one does not know `reason`.
  */
-export const STALE_PROBLEM = `the event is stale. ${STALE_STEP}`;
+export const STALE_PROBLEM =
+  'the event is stale. Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
 
 /** The delivered event is itself certainly stale, so its dead letter blocks no later event. Applications see a NonRetryableError. */
 export class StaleEventError extends NonRetryableError {

@@ -48,6 +48,6 @@ function redriveOutcome({ count, leftOut }, message) {
 
 function whyLeftOut({ heldBy }) {
   return heldBy === undefined
-    ? 'later events of its aggregate may have been applied. To apply it over newer data, redrive it with "Allow out of order".'
+    ? 'later events of its aggregate may have been applied. Compare it with their data first. To apply it over newer data, redrive it with "Allow out of order".'
     : `it waits behind message ${heldBy}. Redrive that one.`;
 }

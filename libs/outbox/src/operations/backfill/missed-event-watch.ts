@@ -14,11 +14,16 @@ import { queryRows } from '../query-rows.js';
 import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 import { LogScanClient } from './log-scan-client.js';
 import { type Gap, missedEventAdvice } from './missed-event-advice.js';
-import { FIRST_ROUTED, firstRoutedSql, OPEN_GAPS, openGapsSql, sampleScheduledSql } from './missed-events.sql.js';
+import {
+  DEPLOYMENT_MS,
+  FIRST_ROUTED,
+  firstRoutedSql,
+  OPEN_GAPS,
+  openGapsSql,
+  sampleScheduledSql,
+} from './missed-events.sql.js';
 
 const CHECK_EVERY_MS = 120_000;
-/** The time that a rolling deployment gets to end. */
-const DEPLOYMENT_MS = 600_000;
 /** Covers the events that a process has not checked yet when it is replaced. */
 const LOOK_BACK_MS = 900_000;
 
@@ -107,7 +112,6 @@ export class MissedEventWatch implements OnApplicationBootstrap {
       untilId: lowestIdAt(untilMs),
       expectations: JSON.stringify(expectations),
       deployedId: lowestIdAt(this.startedAtMs + DEPLOYMENT_MS),
-      deploymentMs: DEPLOYMENT_MS,
     });
     const gaps = await queryRows<Gap>(new LogScanClient(dataSource), openGapsSql(names), values);
     this.checkedUntilMs = untilMs;

@@ -7,6 +7,10 @@ import { wasGiven } from './backfill-records.sql.js';
 
 // A listener has a gap while its row has `missed_types`. A check opens the gap, and a backfill or a dismissal ends it.
 
+/** The time that a rolling deployment gets to end. */
+export const DEPLOYMENT_MS = 600_000;
+const DEPLOYMENT = milliseconds(String(DEPLOYMENT_MS));
+
 export const OPEN_GAPS = namedParameters({
   fromId: 'uuid',
   untilId: 'uuid',
@@ -14,7 +18,6 @@ export const OPEN_GAPS = namedParameters({
   expectations: 'json',
   /** The end of the deployment that has started this process. */
   deployedId: 'uuid',
-  deploymentMs: 'float8',
 });
 export const FIRST_ROUTED = namedParameters({ fromId: 'uuid', untilId: 'uuid' });
 export const DISMISS_GAP = namedParameters({ destination: 'text', ...AUDIT_TYPES });
@@ -40,7 +43,6 @@ from (${sampleOf(names, FIRST_ROUTED.placeholders)}) e, unnest(e.destinations) a
  */
 export function openGapsSql(names: OutboxNames): string {
   const p = OPEN_GAPS.placeholders;
-  const deployment = milliseconds(p.deploymentMs);
   return `with expected as (
   select listener, type, since, "fromId", routed
   from json_to_recordset(${p.expectations}) as x(listener text, type text, since timestamptz, "fromId" uuid, routed text[])
@@ -51,7 +53,7 @@ export function openGapsSql(names: OutboxNames): string {
   from expected x join sample e on e.type = x.type left join ${names.destination} t on t.destination = x.listener
   where e.id >= x."fromId" and (e.id >= ${p.deployedId} or e.destinations <@ x.routed)
     and case when t.missed_types is null then e.created_at >= coalesce(t.expected_since, '-infinity')
-      else e.created_at < t.expected_since and x.since > t.expected_since - ${deployment} end
+      else e.created_at < t.expected_since and x.since > t.expected_since - ${DEPLOYMENT} end
     and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'x.listener')}
   group by x.listener
 )
@@ -62,7 +64,7 @@ on conflict (destination) do update
 set missed_types = coalesce(t.missed_types, excluded.missed_types),
   expected_since = case when t.missed_types is null then greatest(t.expected_since, excluded.expected_since) else excluded.expected_since end
 where t.missed_types is null
-  or excluded.expected_since < t.expected_since and excluded.expected_since > t.expected_since - ${deployment}
+  or excluded.expected_since < t.expected_since and excluded.expected_since > t.expected_since - ${DEPLOYMENT}
 returning destination, missed_types, expected_since`;
 }
 
@@ -111,4 +113,15 @@ export function sampleScheduledSql(names: OutboxNames): string {
 )
 select distinct s.type, s.destinations from (select hash from lists limit 100) l cross join lateral (
   select s.type, s.destinations from ${names.scheduled} s where ${hash} >= l.hash order by ${hash} limit 1000) s`;
+}
+
+/**
+ * The listeners whose gap has outlasted a deployment: they lack one of the 1,000 newest events, which was emitted after it. Uses the
+ * primary key, and locks nothing. No rows: every gap has stopped growing.
+ */
+export function listGrowingGapsSql(names: OutboxNames): string {
+  return `select distinct g.destination
+from (select id, type, aggregatetype, destinations, created_at from ${names.event} order by id desc limit 1000) e
+join ${names.destination} g on e.type = any (g.missed_types) and e.created_at >= g.expected_since + ${DEPLOYMENT}
+where g.unconfigured_at is null and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'g.destination')}`;
 }

@@ -318,7 +318,7 @@ export class DeadLetterService {
     const repeats = await this.describeRepeats(checked, options);
     if (repeats !== undefined) {
       throw new ConfigurationError(
-        `${repeats} Nothing was redriven. Discard them, or allow repeats with "allowRepeats".`,
+        `${repeats} Nothing was redriven. Check whether their receiver has them. If it has, discard them. Otherwise, allow repeats with "allowRepeats".`,
       );
     }
     const overtaken = options.allowOutOfOrder ? [] : await this.findOvertaken(checked);

@@ -15,7 +15,11 @@ export function leftoverAdvice(destinations: readonly string[], quotedSchema: st
 }
 
 /** How the new name of a destination gets the events of the old one. Undefined for a name that cannot change. */
-export function renameAdvice(destination: string, quotedSchema: string, { isPaused = false } = {}): string | undefined {
+export function renameAdvice(
+  destination: string,
+  quotedSchema?: string,
+  { isPaused = false } = {},
+): string | undefined {
   if (WEBHOOK_DESTINATIONS.includes(destination)) return undefined;
   const steps = [...(isPaused ? [] : [['pause', destination]]), ['backfill', 'NEW_NAME', '--replaces', destination]];
   const commands = steps.map((words) => `\`${suggestedCommand([...words, '--reason', 'rename'], quotedSchema)}\``);

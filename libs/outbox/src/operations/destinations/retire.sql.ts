@@ -11,6 +11,7 @@ import {
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
+import { archiveDiscarded, DISCARDED_COLUMNS } from '../archive-discarded.sql.js';
 
 const BATCH = { destination: 'text', operation: 'int' } as const;
 
@@ -88,11 +89,10 @@ export function retireQueuedSql(names: OutboxNames): string {
   where d.id = any (${p.ids}) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
   for update skip locked
 ), removed as (
-  delete from ${names.delivery} where id = any (array(select id from locked))
-  returning id, event_id, destination, attempts, history, is_erased
+  delete from ${names.delivery} d where id = any (array(select id from locked))
+  returning ${DISCARDED_COLUMNS}, d.is_erased
 ), archived as (
-  insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
-  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from removed where not is_erased
+  ${archiveDiscarded(names, '(select * from removed where not is_erased) kept', 'clock_timestamp()')}
 ), ${countInAudit(names, p.operation)}
 select count(*) filter (where status = ${PENDING})::int as pending, count(*) filter (where status = ${DEAD})::int as dead
 from locked`;

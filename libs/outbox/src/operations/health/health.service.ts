@@ -27,7 +27,7 @@ export interface HealthThresholds {
   readonly laggingAfterMs?: number;
 }
 
-/** `degraded`: an operator should check the reasons. `down`: events are due but none is delivered. */
+/** `degraded`: an operator should check the reasons. `down`: events are due but none is delivered, or a listener keeps missing events. */
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /**
@@ -140,7 +140,7 @@ export function assessDestination(
     found.set('missed events', missedEventAdvice({ destination, missedTypes, expectedSince }, signs.schema));
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
-  const isDown = isStalled || worstOf(obstacles) === 'down';
+  const isDown = isStalled || signs.keepsMissing || worstOf(obstacles) === 'down';
   const status = isDown ? 'down' : found.size > 0 ? 'degraded' : 'up';
   return {
     destination,

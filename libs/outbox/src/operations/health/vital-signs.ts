@@ -1,6 +1,8 @@
 import type { SqlClient } from '../../core/database/sql.js';
+import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { listGrowingGapsSql } from '../backfill/missed-events.sql.js';
 import { listUnconfigured } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
 import { readOverdueSql, readVitalSignsSql } from './health.sql.js';
@@ -60,6 +62,8 @@ export interface VitalSigns {
   /** Set while the listener lacks events of these types. */
   readonly missedTypes?: readonly string[];
   readonly expectedSince?: Date;
+  /** Whether it still misses new events, although the deployment that added it is over. */
+  readonly keepsMissing?: boolean;
   /** Dead letters; 1,000 stands for that many or more. */
   readonly dead: number;
 }
@@ -90,11 +94,13 @@ export async function readVitalSigns(
     (row) => row.isUnconfigured === undefined && (row.oldestMs !== undefined || row.dead > 0),
   );
   const unconfigured = mayBeRetired ? await listUnconfigured(client, names) : [];
+  const growing = rows.some((row) => row.missedTypes) ? await listGrowingGaps(client, names) : [];
   return rows.map(({ endpointCount, endpointNames, ...signs }) => ({
     ...signs,
     schema: names.schema,
     isUnconfigured: signs.isUnconfigured ?? unconfigured.includes(signs.destination),
     refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
+    keepsMissing: growing.includes(signs.destination),
     holder: signs.holder && JSON.parse(signs.holder),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
     hasScheduledOrphans: signs.isUnconfigured === true && scheduled.includes(signs.destination),
@@ -108,6 +114,15 @@ async function readOverdue(client: SqlClient, names: OutboxNames): Promise<Reado
   if (!isGranted || !isUsed) return new Map();
   const { rows } = await client.query(readOverdueSql(names), []);
   return new Map(rows.map((row) => [String(row.destination), Number(row.due_ms)]));
+}
+
+/** Empty if the role may not read the event log. */
+async function listGrowingGaps(client: SqlClient, names: OutboxNames): Promise<readonly string[]> {
+  const { rows } = await client.query(listGrowingGapsSql(names), []).catch((error: unknown) => {
+    if (isInaccessible(error)) return { rows: [] };
+    throw error;
+  });
+  return rows.map(({ destination }) => String(destination));
 }
 
 function longerOf(oneMs: number | undefined, otherMs: number | undefined): number | undefined {
