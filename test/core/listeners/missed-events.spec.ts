@@ -176,7 +176,7 @@ describe('a listener that the emitting process does not know', () => {
     expect(await health()).toMatchObject(DEGRADED);
   });
 
-  it('stays reported after a backfill that leaves events out, and while it is paused', async () => {
+  it('stays down after a backfill that leaves events out, and while it is paused', async () => {
     const { app, store, check, health, outbox, query } = await startIndex();
     await store(['mail']);
     await check();
@@ -185,7 +185,7 @@ describe('a listener that the emitting process does not know', () => {
     const filter = { destination: 'index', types: ['item.sold'], emittedAfter };
     await app.get(DestinationService).pause('index', byHand);
     expect(await app.get(BackfillService).backfill(filter, byHand)).toMatchObject({ queued: 1 });
-    expect(await health()).toMatchObject({ status: 'degraded', conditions: ['paused', 'missed events'] });
+    expect(await health()).toMatchObject({ status: 'down', conditions: ['paused', 'missed events'] });
     expect(await outbox('status')).toMatchObject({ code: 1 });
   });
 

@@ -1,14 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import {
   BacklogService,
+  type BlockedKey,
   BlockedKeyService,
   DeadLetterService,
   DestinationService,
   EventLogService,
+  type FailureGroup,
   OutboxHealthService,
   ReplayService,
 } from 'nestjs-transactional-outbox';
 import { expect, it } from 'vitest';
+import type { DeadLettered, Rescheduled } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { DashboardFigures, withBlockedKeys } from '../../../libs/outbox/src/dashboard/dashboard-figures.js';
 import { outboxOf } from '../../../libs/outbox/src/testing/test-outbox.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -71,7 +74,7 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
   }
   if (status.expiredLeases > 0) seen.add('expired');
 
-  const { groups } = await cli('failures');
+  const groups: FailureGroup[] = (await cli('failures')).groups;
   for (const { state, cause, count: listed } of groups) {
     const selected = state === 'dead' ? deadLetters.count({ cause }) : events.countRetrying({ cause });
     expect(await selected, `the action for a ${state} group`).toBe(listed);
@@ -79,7 +82,7 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
   for (const state of ['dead', 'retrying'])
     expect(sum(groups.map((group) => (group.state === state ? group.count : 0))), `${state} groups`).toBe(count(state));
 
-  const holders = (await cli('keys', 'blocked')).blockedKeys;
+  const holders: BlockedKey[] = (await cli('keys', 'blocked')).blockedKeys;
   const stateOf = (id: string) => all.find((one) => one.id === id)?.state;
   const failedHeads = await app.database.query(`select id::text from outbox_delivery d
     where ordering_key is not null and status = 0 and last_error is not null and not is_postponed and not exists (
@@ -118,7 +121,7 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
 
   const isPaused = health?.conditions?.includes('paused');
   if (isPaused) seen.add('paused');
-  const allowed = {
+  const allowed: Record<string, string[]> = {
     dead: ['dead'],
     'in-flight': ['processing'],
     waiting: [isPaused ? 'paused' : 'blocked'],
@@ -133,7 +136,7 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
 function actionsOf(world: World, random: SeededRandom) {
   const { app, events, deadLetters, blockedKeys, destinations, replay } = world;
   const store = app.openStore();
-  const pick = <Item>(items: readonly Item[]) => items[random.between(0, items.length - 1)];
+  const pick = <Item>(items: readonly Item[]) => items[random.between(0, items.length - 1)] as Item;
   const pickIn = async (...states: string[]) =>
     pick((await searched(world)).filter(({ state }) => states.includes(state)));
   let step = 0;
@@ -143,7 +146,12 @@ function actionsOf(world: World, random: SeededRandom) {
     if (random.chance(0.5)) await app.makeDue();
     const claim = await tryClaim(store, { batchSize: random.between(1, 6), maxAttempts: 50 });
     if (claim === undefined || random.chance(0.3)) return;
-    const outcomes = { delivered: [], rescheduled: [], dead: [], released: [] };
+    const outcomes = {
+      delivered: [] as string[],
+      released: [] as string[],
+      rescheduled: [] as Rescheduled[],
+      dead: [] as DeadLettered[],
+    };
     const stopped = new Set();
     for (const { id, orderingKey } of claim.deliveries) {
       const kind = stopped.has(orderingKey)
@@ -175,7 +183,7 @@ function actionsOf(world: World, random: SeededRandom) {
   };
   const discard = async () => {
     const one = await pickIn('pending', 'waiting', 'retrying', 'dead');
-    if (one?.state === 'dead') expect(await deadLetters.discard({ ids: [one.id] }, byHand)).toBe(1);
+    if (one?.state === 'dead') expect(await deadLetters.discard({ ids: [String(one.id)] }, byHand)).toBe(1);
     else if (one) expect((await events.discardPending({ eventIds: [one.eventId] }, byHand)).discarded).toBe(1);
   };
   const release = async () => {

@@ -58,7 +58,7 @@ describe.each([
     const { drainAfter, succeed, delivery } = await startFailing();
     for (const seconds of [3, 11, 33, 132, 330]) await drainAfter(seconds);
     await succeed();
-    for (const _ of [1, 2]) if ((await delivery())?.attempts < 7) await drainAfter(990);
+    for (const _ of [1, 2]) if (Number((await delivery())?.attempts) < 7) await drainAfter(990);
     await drainAfter(60);
     await succeed();
     expect(await delivery()).toMatchObject({ attempts: 7, dueInMs: expect.toSatisfy((ms) => ms > 40 * 60_000) });
