@@ -22,13 +22,11 @@ import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tabl
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { LogScanClient } from '../../../libs/outbox/src/operations/backfill/log-scan-client.js';
 import {
-  FIRST_ROUTED,
-  firstRoutedSql,
   OPEN_GAPS,
   openGapsSql,
   sampleScheduledSql,
 } from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
-import { lowestIdAt, timeOfId } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
+import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { shellWords } from '../../cli/shell.js';
 import { byHand } from '../../support/by-hand.js';
@@ -128,7 +126,7 @@ async function startIndex(
 
 /** Event ids never go back in time, so they are ahead of the clock after a test that has emitted with an advanced one. */
 function catchUpWithIds(): void {
-  aheadMs += Math.max(0, timeOfId(v7()) - Date.now());
+  aheadMs += Math.max(0, Number.parseInt(v7().replace('-', '').slice(0, 12), 16) - Date.now());
 }
 
 /** An application that emits, and knows only the listener `mail`. */
@@ -164,15 +162,19 @@ describe('a listener that the emitting process does not know', () => {
     expect(await outbox('status', '--strict')).toMatchObject({ code: 0 });
   });
 
-  it('is down if it still misses events ten minutes after its start, until it has them', async () => {
+  it('is down for as long as it misses new events, from ten minutes after its start', async () => {
     const { store, check, health, query } = await startIndex();
     await store(['mail']);
     await check();
-    await query("update outbox_destination set expected_since = now() - interval '9 minutes'");
+    const startedAgo = (minutes: number) =>
+      query("update outbox_destination set expected_since = now() - $1 * interval '1 minute'", minutes);
+    await startedAgo(9);
     expect(await health()).toMatchObject(DEGRADED);
-    await query("update outbox_destination set expected_since = now() - interval '11 minutes'");
+    await startedAgo(60);
+    // A dispatcher that lacks the listener has started, and the listener's own process has renewed its claim.
+    await query("update outbox_destination set unconfigured_at = now() + interval '1 hour'");
     expect(await health()).toMatchObject({ status: 'down', conditions: ['missed events'] });
-    await query("update outbox_event set destinations = '{mail,index}'");
+    await query("update outbox_event set created_at = now() - interval '21 minutes'");
     expect(await health()).toMatchObject(DEGRADED);
   });
 
@@ -355,15 +357,6 @@ describe('a listener that is added in a rolling deployment', () => {
     expect([await check(), await health()]).toMatchObject([warned, { status: 'up' }]);
   });
 
-  it('is reported by a process that has replaced the first one before that could check', async () => {
-    holdsFirstCheck = true;
-    const { store, check, outbox } = await startIndex({}, { minutes: 0, ...mail() });
-    await store(['mail'], { minutesAgo: 6 });
-    await store(['mail', 'index'], { minutesAgo: 5 });
-    await store(['mail'], { minutesAgo: 4 });
-    expect((await outbox(...advisedBackfill(await check()), '--dry-run')).out).toContain('Send 1 event to');
-  });
-
   it('gets the start of its first replica, although a later one has noticed the gap', async () => {
     const { store, check, outbox, query } = await startIndex({}, { minutes: 5, ...mail() });
     for (const minutesAgo of [6, 4, 2]) await store(['mail'], { minutesAgo });
@@ -399,6 +392,14 @@ describe('a listener that is added in a rolling deployment', () => {
 
 describe('a correct deployment opens no gap', () => {
   beforeEach(catchUpWithIds);
+
+  it('for events from before the start, which a filter of the previous release may have left out', async () => {
+    holdsFirstCheck = true;
+    const { store, check } = await startIndex({}, { minutes: 0, providers: [recordingListener('mail').provider] });
+    await store(['mail', 'index'], { minutesAgo: 5 });
+    await store(['mail'], { minutesAgo: 4 });
+    expect(await check()).toEqual([]);
+  });
 
   it('in a fresh installation', async () => {
     const { app, check, health } = await startIndex({}, { minutes: 0 });
@@ -603,13 +604,10 @@ it('the check reads a bounded sample of a large log and of many scheduled events
     const values = OPEN_GAPS.values({
       fromId: lowestIdAt(0),
       untilId: lowestIdAt(Date.now()),
-      expectations: JSON.stringify([
-        { listener: 'mail', type: 'item.sold', since: new Date(), fromId: lowestIdAt(0), routed: ['mail'] },
-      ]),
+      expectations: JSON.stringify([{ listener: 'mail', type: 'item.sold', fromId: lowestIdAt(0), routed: ['mail'] }]),
+      startedAt: new Date(),
       deployedId: lowestIdAt(0),
     });
-    const range = FIRST_ROUTED.values({ fromId: lowestIdAt(0), untilId: lowestIdAt(Date.now()) });
-    expect(await mostRowsRead(firstRoutedSql(names), range)).toBe(10_000);
     expect(await mostRowsRead(openGapsSql(names), values)).toBe(10_000);
     expect(await mostRowsRead(sampleScheduledSql(names), [])).toBeLessThanOrEqual(3000);
   }

@@ -1,6 +1,7 @@
 import { OutboxHealthService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readVitalSignsSql } from '../../../libs/outbox/src/operations/health/health.sql.js';
+import { groupFailuresSql } from '../../../libs/outbox/src/operations/search/event-actions.sql.js';
 import { type OutboxQueue, startOutboxQueue, tableNames } from '../../support/outbox-queue.js';
 import { explain } from '../../support/query-plan.js';
 
@@ -68,5 +69,28 @@ describe('the health check with 100,000 events behind a dead letter, which no cl
     await queue.database.query(`insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, available_at)
       values (gen_random_uuid(), 'memory', 20, 39, 7, now() - interval '5 minutes')`);
     expect(await conditions()).toContain('stopped');
+  });
+});
+
+describe('with 3,000 aggregates that have one event behind a dead letter, and no statistics', () => {
+  let queue: OutboxQueue;
+  beforeAll(async () => {
+    queue = await startOutboxQueue();
+    await queue.database.query(`alter table outbox_delivery set (autovacuum_enabled = false);
+      insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, status, holds_key, available_at)
+      select gen_random_uuid(), 'memory', 20, key, key & 31, (n = 0)::int, n = 0, now() - interval '1 hour'
+      from generate_series(1, 3000) key, generate_series(0, 1) n order by n`);
+  });
+  afterAll(() => queue.close());
+
+  it('the health check finds that nothing delivers the one free event', async () => {
+    await queue.database.query(`insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, available_at)
+      values (gen_random_uuid(), 'memory', 20, 4000, 0, now() - interval '5 minutes')`);
+    expect((await queue.module.get(OutboxHealthService).check()).destinations[0]?.conditions).toContain('stopped');
+  });
+
+  it('the list of failures reads a few pages for each', async () => {
+    const { buffers } = await explain(queue.database.url, groupFailuresSql(tableNames), [null, 10, null]);
+    expect(buffers).toBeLessThan(3000 * 20);
   });
 });

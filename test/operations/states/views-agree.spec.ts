@@ -68,9 +68,17 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
 
   const [status] = (await cli('status')).destinations;
   const [card] = await withBlockedKeys(world, await world.figures.read());
+  const expired = await app.database.query('select id::text from outbox_delivery where lease_until < now()');
+  const unleased = (...states: string[]) =>
+    all.filter((one) => states.includes(one.state) && !expired.some(({ id }) => id === one.id)).length;
   for (const view of [status, card]) {
-    expect(view).toMatchObject({ retrying: count('retrying'), dead: count('dead'), processing: count('in-flight') });
-    expect(view.pending - view.retrying + view.expiredLeases).toBe(count('pending') + count('waiting'));
+    expect(view).toMatchObject({
+      pending: unleased('pending', 'waiting', 'retrying'),
+      retrying: unleased('retrying'),
+      expiredLeases: expired.length,
+      dead: count('dead'),
+      processing: count('in-flight'),
+    });
   }
   if (status.expiredLeases > 0) seen.add('expired');
 
@@ -94,7 +102,9 @@ async function expectViewsToAgree(world: World, seen: Set<string>) {
   for (const { heldBy, followers, aggregateId } of holders) {
     const state = stateOf(heldBy.id);
     seen.add(`holder ${heldBy.isDeferred ? 'deferred' : state}`);
-    if (state === 'retrying') expect(await events.countRetrying({ eventId: heldBy.eventId })).toBe(1);
+    expect(await events.countRetrying({ eventId: heldBy.eventId })).toBe(
+      state === 'dead' || state === 'in-flight' ? 0 : 1,
+    );
     if (state === 'dead') expect((await deadLetters.show(heldBy.id))?.followers).toBe(followers);
     const releasable = (await blockedKeys.listReleasable({ aggregateId })).map((key) => key.heldBy.id);
     expect(releasable.includes(heldBy.id)).toBe(state === 'dead' || heldBy.isDeferred);

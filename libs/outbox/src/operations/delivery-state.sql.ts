@@ -7,7 +7,7 @@ import { headOf, ofAggregate } from '../core/dispatch/store/delivery-expressions
 /** Its last call failed or was deferred. A postponed delivery only waits for its endpoint, whatever happened before. */
 const HAS_FAILED = `d.status = ${PENDING} and not d.is_postponed and d.last_error is not null`;
 
-/** A lease that has expired does not count: its delivery is `pending`, and the next claim takes it. */
+/** A lease that has expired does not count, because the next claim can take its delivery. */
 export const IS_IN_FLIGHT = '(d.lease_until >= now()) is true';
 
 /** An expression: the state. A delivery is `waiting` behind any earlier one of its aggregate that is not finished. */
@@ -15,7 +15,7 @@ export function queueState(names: OutboxNames): string {
   return `case when d.status = ${DEAD} then 'dead' when d.status = ${DONE} then 'delivered'
     when ${IS_IN_FLIGHT} then 'in-flight'
     when ${isFollower(names)} then 'waiting'
-    when ${HAS_FAILED} and d.lease_until is null then 'retrying'
+    when ${HAS_FAILED} then 'retrying'
     else 'pending' end`;
 }
 
@@ -40,8 +40,7 @@ export function holdsBack(names: OutboxNames): string {
 
 /** An expression: how many deliveries `d` holds back. Those behind a further dead letter count for that one. */
 export function countFollowers(names: OutboxNames): string {
-  const nextDead = `(select min(n.id) from ${names.delivery} n where n.holds_key and n.destination = d.destination
-      and n.lane = d.lane and n.ordering_key = d.ordering_key and n.id > d.id and n.status = ${DEAD})`;
+  const nextDead = `(select k.id ${later(names)} and k.status <> ${PENDING} order by k.ordering_key, k.id limit 1)`;
   return `case when ${holdsBack(names)}
     then (select count(*) ${later(names)} and k.id < coalesce(${nextDead}, ${LARGEST_ID}))::int else 0 end`;
 }

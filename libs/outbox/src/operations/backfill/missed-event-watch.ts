@@ -9,23 +9,14 @@ import { type LocalNotifier, Recurrence } from '../../core/support/background.js
 import { logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
-import { lowestIdAt, timeOfId } from '../partitions/log-layout.js';
+import { lowestIdAt } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
 import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 import { LogScanClient } from './log-scan-client.js';
 import { type Gap, missedEventAdvice } from './missed-event-advice.js';
-import {
-  DEPLOYMENT_MS,
-  FIRST_ROUTED,
-  firstRoutedSql,
-  OPEN_GAPS,
-  openGapsSql,
-  sampleScheduledSql,
-} from './missed-events.sql.js';
+import { DEPLOYMENT_MS, OPEN_GAPS, openGapsSql, sampleScheduledSql } from './missed-events.sql.js';
 
 const CHECK_EVERY_MS = 120_000;
-/** Covers the events that a process has not checked yet when it is replaced. */
-const LOOK_BACK_MS = 900_000;
 
 interface Parts {
   readonly dataSource: DataSource;
@@ -39,20 +30,12 @@ interface Scheduled {
   readonly destinations: readonly string[];
 }
 
-interface FirstRouted {
-  readonly type: string;
-  readonly destination: string;
-  readonly id: string;
-}
-
 /** One type of one listener. */
 interface Expectation {
   readonly listener: string;
   readonly type: string;
   /** The names to which this process sends the type. */
   readonly routed: readonly string[];
-  /** The earliest time at which the listener is known to have taken the type. */
-  since: Date;
   /** Until then, events that were scheduled without the listener may have become due. */
   exemptUntilMs: number;
 }
@@ -61,7 +44,7 @@ interface Expectation {
  * Opens a gap for each listener of this process for which another process has stored no events, because it does not know the
  * listener. Health and retention read the gap from the database.
  *
- * An event counts if the listener had started when it was emitted. It is checked ten minutes later, so a deployment that
+ * An event counts if this process had started when it was emitted. It is checked ten minutes later, so a deployment that
  * removes the listener opens no gap. A check waits for the dispatcher's next poll, so that it does not wake a sleeping database.
  */
 export class MissedEventWatch implements OnApplicationBootstrap {
@@ -69,8 +52,8 @@ export class MissedEventWatch implements OnApplicationBootstrap {
   private readonly recurrence: Recurrence;
   private expectations: readonly Expectation[] = [];
   private startedAtMs = 0;
-  /** The events before this time have been checked. Undefined before the first check. */
-  private checkedUntilMs: number | undefined;
+  /** The events before this time have been checked. */
+  private checkedUntilMs = 0;
   /** The latest sample. */
   private scheduled: readonly Scheduled[] = [];
 
@@ -87,14 +70,15 @@ export class MissedEventWatch implements OnApplicationBootstrap {
 
   /** Call it before the dispatcher starts, because scheduled events can become due before the first check. Never rejects. */
   async prepare(): Promise<void> {
-    if (expectationsOf(this.parts.options, 0).length === 0) return;
+    if (expectationsOf(this.parts.options).length === 0) return;
     // The first check samples again, and the startup checks name the likely causes of a failure.
     this.scheduled = await this.sampleScheduled().catch(() => []);
   }
 
   onApplicationBootstrap(): void {
     this.startedAtMs = wallClockMs();
-    this.expectations = expectationsOf(this.parts.options, this.startedAtMs);
+    this.checkedUntilMs = this.startedAtMs;
+    this.expectations = expectationsOf(this.parts.options);
     if (this.expectations.length > 0) this.recurrence.start();
   }
 
@@ -103,7 +87,6 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     if (signal.aborted) return;
     const { dataSource, names } = this.parts;
     await this.exemptScheduled();
-    this.checkedUntilMs ??= await this.lookBack();
     const untilMs = wallClockMs() - DEPLOYMENT_MS;
     if (untilMs <= this.checkedUntilMs) return;
     const expectations = this.expectations.map((one) => ({ ...one, fromId: lowestIdAt(this.countsFromMs(one)) }));
@@ -111,6 +94,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
       fromId: lowestIdAt(this.checkedUntilMs),
       untilId: lowestIdAt(untilMs),
       expectations: JSON.stringify(expectations),
+      startedAt: new Date(this.startedAtMs),
       deployedId: lowestIdAt(this.startedAtMs + DEPLOYMENT_MS),
     });
     const gaps = await queryRows<Gap>(new LogScanClient(dataSource), openGapsSql(names), values);
@@ -121,27 +105,10 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     }
   }
 
-  /**
-   * An event that went to the listener shortly before this process started shows that the listener had started by then.
-   *
-   * @returns the earliest start of all listeners.
-   */
-  private async lookBack(): Promise<number> {
-    const { dataSource, names } = this.parts;
-    const range = { fromId: lowestIdAt(this.startedAtMs - LOOK_BACK_MS), untilId: lowestIdAt(this.startedAtMs) };
-    const client = new LogScanClient(dataSource);
-    const routed = await queryRows<FirstRouted>(client, firstRoutedSql(names), FIRST_ROUTED.values(range));
-    for (const one of this.expectations) {
-      const first = routed.find(({ type, destination }) => type === one.type && destination === one.listener);
-      if (first !== undefined) one.since = new Date(timeOfId(first.id));
-    }
-    return Math.min(...this.expectations.map(({ since }) => since.getTime()));
-  }
-
   /** Webhooks cannot be backfilled, so the report of a deployment's gap would leave nothing to repair. */
-  private countsFromMs({ listener, since, exemptUntilMs }: Expectation): number {
+  private countsFromMs({ listener, exemptUntilMs }: Expectation): number {
     const isWebhook = WEBHOOK_DESTINATIONS.includes(listener);
-    return Math.max(exemptUntilMs, isWebhook ? this.startedAtMs + DEPLOYMENT_MS : since.getTime());
+    return Math.max(exemptUntilMs, this.startedAtMs + (isWebhook ? DEPLOYMENT_MS : 0));
   }
 
   /** Events that were scheduled before the listener existed lack it. Once they are due, they look like any other. */
@@ -172,7 +139,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
 }
 
 /** None if this process does not check. */
-function expectationsOf(options: ResolvedOptions, startedAtMs: number): Expectation[] {
+function expectationsOf(options: ResolvedOptions): Expectation[] {
   const { destinations, remoteDestinations, routes, typesRoutedToNone, dispatcher, startUpChecks } = options;
   if (!dispatcher.enabled || dispatcher.schedule === false || startUpChecks === 'off') return [];
   const listeners = [...destinations.values()].filter(isListener).map(({ name }) => name);
@@ -185,7 +152,7 @@ function expectationsOf(options: ResolvedOptions, startedAtMs: number): Expectat
       routes
         .typesTo(listener)
         .filter((type) => !isFiltered(routes, type, listener) && !typesRoutedToNone.has(type))
-        .map((type) => ({ listener, type, routed: routedNames(type), since: new Date(startedAtMs), exemptUntilMs: 0 })),
+        .map((type) => ({ listener, type, routed: routedNames(type), exemptUntilMs: 0 })),
     );
 }
 

@@ -14,28 +14,17 @@ const DEPLOYMENT = milliseconds(String(DEPLOYMENT_MS));
 export const OPEN_GAPS = namedParameters({
   fromId: 'uuid',
   untilId: 'uuid',
-  /** JSON: each `listener` and `type`, `since` when it is expected, the `fromId` of the events that count, and the `routed` names. */
+  /** JSON: each `listener` and `type`, the `fromId` of the events that count, and the `routed` names. */
   expectations: 'json',
+  startedAt: 'timestamptz',
   /** The end of the deployment that has started this process. */
   deployedId: 'uuid',
 });
-export const FIRST_ROUTED = namedParameters({ fromId: 'uuid', untilId: 'uuid' });
 export const DISMISS_GAP = namedParameters({ destination: 'text', ...AUDIT_TYPES });
 
-/** A subquery: the 10,000 newest events in a range of ids, by primary key. */
-function sampleOf(names: OutboxNames, p: typeof FIRST_ROUTED.placeholders): string {
-  return `select id, type, aggregatetype, destinations, created_at from ${names.event}
-  where id >= ${p.fromId} and id < ${p.untilId} order by id desc limit 10000`;
-}
-
-/** The `id` of the first sampled event of each `type` that went to each `destination`. Locks nothing. No rows: no event. */
-export function firstRoutedSql(names: OutboxNames): string {
-  return `select e.type, d.destination, min(e.id::text) as id
-from (${sampleOf(names, FIRST_ROUTED.placeholders)}) e, unnest(e.destinations) as d(destination) group by 1, 2`;
-}
-
 /**
- * Opens a gap for each listener that lacks a sampled event. During the deployment, an event does not count if it went to a name
+ * Samples the 10,000 newest events in a range of ids, by primary key, and opens a gap for each listener that lacks one.
+ * During the deployment, an event does not count if it went to a name
  * that is no longer routed, because that may be the listener's old name. Of the replicas of one deployment, any can notice the
  * gap first, so one that started earlier moves its start back.
  *
@@ -44,16 +33,17 @@ from (${sampleOf(names, FIRST_ROUTED.placeholders)}) e, unnest(e.destinations) a
 export function openGapsSql(names: OutboxNames): string {
   const p = OPEN_GAPS.placeholders;
   return `with expected as (
-  select listener, type, since, "fromId", routed
-  from json_to_recordset(${p.expectations}) as x(listener text, type text, since timestamptz, "fromId" uuid, routed text[])
+  select listener, type, "fromId", routed
+  from json_to_recordset(${p.expectations}) as x(listener text, type text, "fromId" uuid, routed text[])
 ), sample as materialized (
-  ${sampleOf(names, p)}
+  select id, type, aggregatetype, destinations, created_at from ${names.event}
+  where id >= ${p.fromId} and id < ${p.untilId} order by id desc limit 10000
 ), missing as (
-  select x.listener, min(least(x.since, e.created_at)) as since
+  select x.listener, min(least(${p.startedAt}, e.created_at)) as since
   from expected x join sample e on e.type = x.type left join ${names.destination} t on t.destination = x.listener
   where e.id >= x."fromId" and (e.id >= ${p.deployedId} or e.destinations <@ x.routed)
     and case when t.missed_types is null then e.created_at >= coalesce(t.expected_since, '-infinity')
-      else e.created_at < t.expected_since and x.since > t.expected_since - ${DEPLOYMENT} end
+      else e.created_at < t.expected_since and ${p.startedAt} > t.expected_since - ${DEPLOYMENT} end
     and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'x.listener')}
   group by x.listener
 )
@@ -116,12 +106,13 @@ select distinct s.type, s.destinations from (select hash from lists limit 100) l
 }
 
 /**
- * The listeners whose gap has outlasted a deployment: they lack one of the 1,000 newest events, which was emitted after it. Uses the
- * primary key, and locks nothing. No rows: every gap has stopped growing.
+ * The listeners whose gap still grows after a deployment: they lack an event of the last twenty minutes, which was emitted after it.
+ * A check takes up to twelve of those minutes to open the gap. Samples the 1,000 newest events by primary key, and locks nothing.
  */
 export function listGrowingGapsSql(names: OutboxNames): string {
   return `select distinct g.destination
 from (select id, type, aggregatetype, destinations, created_at from ${names.event} order by id desc limit 1000) e
 join ${names.destination} g on e.type = any (g.missed_types) and e.created_at >= g.expected_since + ${DEPLOYMENT}
-where g.unconfigured_at is null and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'g.destination')}`;
+where e.created_at > now() - 2 * ${DEPLOYMENT} and coalesce(g.unconfigured_at > now(), true)
+  and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'g.destination')}`;
 }

@@ -76,8 +76,9 @@ order by n.destination`;
 }
 
 /**
- * An expression: since when the first delivery of one of destination `n`'s aggregates has been due. Followers fill the front of
- * `…_ready` while no claim sets them aside, as in a pause. Then some aggregates are sampled from `…_key` instead.
+ * An expression: since when the first delivery of one of destination `n`'s aggregates has been due; null in a pause or an outage.
+ * Followers fill the front of `…_ready` while no dispatcher sets them aside. The search then reads one entry of `…_key` for each
+ * aggregate, however many events it has.
  */
 function freeHeadDueSince(names: OutboxNames): string {
   const isDue = `${IS_READY} and d.available_at <= now()`;
@@ -97,7 +98,8 @@ function freeHeadDueSince(names: OutboxNames): string {
     )
     select coalesce(
       (select f.available_at from front f where f.id = ${headOf(names, 'f.ordering_key', 'n.destination')} limit 1),
-      (select min(h.due_at) from (select due_at from heads limit ${MOST_EXAMINED}) h)))`;
+      (select min(h.due_at) from (select due_at from heads where due_at is not null limit ${MOST_EXAMINED}) h))
+    where t.paused_at is null and coalesce(t.failures, 0) = 0)`;
 }
 
 /** An expression: the earliest due time of destination `n`'s deliveries that have not failed and are not blocked. */

@@ -44,8 +44,8 @@ order by sum(count) desc, min(oldest), destination, endpoint, pattern limit $2`;
 
 /** One row: the `UngroupedFailures` for endpoint $1, or null for all. Reads the whole queue and locks nothing. */
 export function countUngroupedFailuresSql(names: OutboxNames): string {
-  return `select count(*) filter (where d.lease_until is not null)::int as in_flight,
-  count(*) filter (where d.lease_until is null and d.is_postponed)::int as postponed
+  return `select count(*) filter (where ${IS_IN_FLIGHT})::int as in_flight,
+  count(*) filter (where not ${IS_IN_FLIGHT} and d.is_postponed)::int as postponed
 from ${names.delivery} d
 where d.status = ${PENDING} and d.last_error is not null and ($1::text is null or d.endpoint = $1)`;
 }
