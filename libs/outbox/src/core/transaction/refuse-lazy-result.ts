@@ -1,4 +1,5 @@
 import { isGeneratorObject } from 'node:util/types';
+import type { Observable } from 'rxjs';
 import { ConfigurationError } from '../support/errors.js';
 
 /**
@@ -13,10 +14,15 @@ export function refuseLazyResult<T>(name: string, result: T): T {
     );
   };
   if (isGeneratorObject(result)) refuse('a generator', 'Iterate it inside the transaction, and return an array');
-  // A package may have its own copy of rxjs. The result itself is not read, because a proxy may throw.
-  const prototype: object = Object.getPrototypeOf(Object(result)) ?? {};
-  if ('subscribe' in prototype && 'lift' in prototype) {
-    refuse('an Observable', 'Wait for it instead: return lastValueFrom(observable)');
-  }
+  if (isObservable(result)) refuse('an Observable', 'Wait for it instead: return lastValueFrom(observable)');
   return result;
+}
+
+/**
+ * Also true for another copy of rxjs. Unlike the function of rxjs, it does not read the value itself, because a proxy may throw,
+ * and an automatic mock has every method.
+ */
+export function isObservable(value: unknown): value is Observable<unknown> {
+  const prototype: object = Object.getPrototypeOf(Object(value)) ?? {};
+  return 'subscribe' in prototype && 'lift' in prototype;
 }

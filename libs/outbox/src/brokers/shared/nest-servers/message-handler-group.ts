@@ -1,17 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
-import {
-  catchError,
-  defaultIfEmpty,
-  finalize,
-  from,
-  isObservable,
-  map,
-  mergeAll,
-  type Observable,
-  of,
-  throwError,
-} from 'rxjs';
+import { catchError, defaultIfEmpty, finalize, from, map, mergeAll, type Observable, of, throwError } from 'rxjs';
 import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../../core/event/handlers.js';
 import { staleReasonOf } from '../../../core/event/out-of-order.js';
@@ -24,6 +13,7 @@ import { noteOutsideError, valuesOf } from '../../../core/inbox/nest/inbox.inter
 import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
+import { isObservable } from '../../../core/transaction/refuse-lazy-result.js';
 import { withExactNumbers } from '../../../formats/message.js';
 import type { AggregateQueues } from '../aggregate-queues.js';
 import { AttemptWatch } from '../attempt-watch.js';

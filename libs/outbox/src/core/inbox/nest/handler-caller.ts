@@ -9,10 +9,11 @@ import {
 } from '@nestjs/common';
 import { PIPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { ContextId, ExternalContextCreator, ModulesContainer } from '@nestjs/core';
-import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
+import { concatWith, defer, EMPTY, lastValueFrom, isObservable as looksObservable, mergeAll, tap } from 'rxjs';
 import { memberAt } from '../../event/json.js';
 import { ConfigurationError, OutboxError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
+import { isObservable } from '../../transaction/refuse-lazy-result.js';
 import { guardsOf, type HandlerMethod, withMetadataOf } from '../discovery/handler-method.js';
 import { attachMessages, type InboundMessage, messagesOf, methodOf } from '../inbound-message.js';
 import { GlobalEnhancerMark } from './global-enhancer-mark.js';
@@ -96,6 +97,7 @@ export class HandlerCaller {
       guardsContextCreator: this.guards,
       interceptorsContextCreator: this.interceptors,
       pipesContextCreator: this.pipes,
+      interceptorsConsumer: withoutMockedObservables(Reflect.get(original, 'interceptorsConsumer')),
       // Nest looks for the module of a class only among the providers.
       getContextModuleKey: (target: unknown) =>
         original.getContextModuleKey(target as never) || moduleOf(modules, target),
@@ -177,6 +179,21 @@ export class HandlerCaller {
         .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
     return Object.assign(Object.create(creator), { getGlobalMetadata });
   }
+}
+
+/** The object through which Nest runs the interceptors of a call. `next` calls the method. */
+interface InterceptorsConsumer {
+  intercept(...args: [unknown, unknown, unknown, unknown, next: () => Promise<unknown>, type: unknown]): unknown;
+}
+
+/** Nest would subscribe to an automatic mock that the method returns, and wait forever. */
+function withoutMockedObservables(consumer: InterceptorsConsumer): InterceptorsConsumer {
+  const unlessMocked = (result: unknown): unknown =>
+    isObservable(result) || !looksObservable(result) ? result : undefined;
+  return {
+    intercept: (interceptors, args, instance, method, next, type) =>
+      consumer.intercept(interceptors, args, instance, method, async () => unlessMocked(await next()), type),
+  };
 }
 
 /** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */

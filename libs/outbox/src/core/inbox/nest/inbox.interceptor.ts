@@ -8,20 +8,10 @@ import {
   type NestInterceptor,
 } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA, INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
-import {
-  defer,
-  finalize,
-  from,
-  isObservable,
-  lastValueFrom,
-  mergeMap,
-  type Observable,
-  of,
-  throwError,
-  toArray,
-} from 'rxjs';
+import { defer, finalize, from, lastValueFrom, mergeMap, type Observable, of, throwError, toArray } from 'rxjs';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { describeError, logLine } from '../../support/log-text.js';
+import { isObservable } from '../../transaction/refuse-lazy-result.js';
 import { type InboundMessage, messageOf, messagesOf, rememberMethod } from '../inbound-message.js';
 
 /**
