@@ -63,13 +63,15 @@ function emitWith(text: string): Promise<string[]>[] {
   return [emit(text), emit('7', { dedupeKey: text }), emit('7', { cancelKey: text, delayMs: 1000 })];
 }
 
-it.each([undefined, null, Number.NaN, {}, Promise.resolve()].map(String))(
-  '%s is refused as an id or a key',
-  async (text) => {
-    const refusal = { status: 'rejected', reason: { message: expect.stringContaining(`is the text "${text}"`) } };
-    expect(await Promise.allSettled(emitWith(text))).toMatchObject([refusal, refusal, refusal]);
-  },
-);
+it.each([undefined, Number.NaN, {}, Promise.resolve()].map(String))('%s is refused as an id or a key', async (text) => {
+  const refusal = { status: 'rejected', reason: { message: expect.stringContaining(`is the text "${text}"`) } };
+  expect(await Promise.allSettled(emitWith(text))).toMatchObject([refusal, refusal, refusal]);
+});
+
+it('the text "null" is accepted as an id, because a user can have that name, but not as a key', async () => {
+  const refusal = { status: 'rejected', reason: { message: expect.stringContaining('is the text "null"') } };
+  expect(await Promise.allSettled(emitWith('null'))).toMatchObject([{ status: 'fulfilled' }, refusal, refusal]);
+});
 
 it.each(['None', 'Null', 'nullable', '0', ' '])('%j is accepted as an id or a key', async (text) => {
   expect((await Promise.all(emitWith(text))).flat()).toHaveLength(3);

@@ -119,10 +119,11 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
     }
   });
 
-  it('is rejected by emit() if a listener would get a string for a date', async () => {
-    await expect(emit(eventWith({ data: new Date() }))).rejects.toThrow(
-      'Specimen.data would reach a listener as a string',
-    );
+  it('has an undeclared date as a Date for a listener, and in its JSON form for another service', async () => {
+    const [[remote] = [], [local] = []] = await deliver(await emit(eventWith({ data: new Date(0) })));
+    expect(local?.event).toMatchObject({ data: new Date(0) });
+    expect(remote?.event).toMatchObject({ data: '1970-01-01T00:00:00.000Z' });
+    expect(JSON.stringify(remote?.headers)).not.toContain('outbox');
   });
 
   it('becomes a dead letter if SQL wrote a number that JavaScript would round', async () => {

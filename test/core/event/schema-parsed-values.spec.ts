@@ -173,11 +173,11 @@ describe('a value that the schema generates', () => {
     ['in place of an invalid null', z.uuid().catch(() => randomUUID()), null, 'value'],
     ['in a record', z.record(id, z.object({ token })), { a: {} }, 'value.a.token'],
     ['in a transform', z.object({}).transform(() => ({ at: new Date() })), {}, 'value.at'],
-  ])('fails every emit if it cannot be stored: %s', async (_, value, emitted, path) => {
-    const { emit, queue } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
+  ])('is left to each handler if it cannot be stored: %s', async (_, value, emitted, path) => {
+    const { emit, stored } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
     const body = { id: '7', value: emitted };
-    for (const _attempt of [1, 2, 3]) await expect(emit(body)).rejects.toThrow(`another value for ${path}.`);
-    expect(await queue(body)).toHaveProperty(path);
+    expect(await emit(body)).toHaveProperty(path, expect.anything());
+    expect((await stored())[0].payload).toEqual(body);
   });
 
   it('may replace null if it is constant', async () => {
@@ -193,17 +193,6 @@ describe('a value that the schema generates', () => {
     for (user of ['ann', undefined, 'bob']) await emit({ id: '7' });
     const rows: { payload: { by?: string } }[] = await stored();
     expect(rows.map(({ payload }) => payload.by)).toEqual(['ann', undefined, 'bob']);
-  });
-
-  it.each([
-    ['a constant key of the same name', { a: {} }],
-    ['a large dictionary', Object.fromEntries(Array.from({ length: 150 }, (_, index) => [`k${index}`, {}]))],
-  ])('is still refused after %s', async (_, entries) => {
-    const constant = z.record(id, z.object({ id: id.default('fixed') }));
-    const random = z.object({}).transform(() => ({ id: randomUUID() }));
-    const { emit } = await listen(eventWith(eventSchema(z.object({ id, constant, random: random.optional() }))));
-    expect(await emit({ id: '7', constant: entries })).toHaveProperty('constant');
-    await expect(emit({ id: '7', constant: {}, random: {} })).rejects.toThrow('another value for random.id.');
   });
 });
 
@@ -231,10 +220,11 @@ describe('an event with "parsed: true"', () => {
     await expect(emit({ ...body, users: [{ passwordHash: 'x' }] })).rejects.toThrow('users.0.passwordHash');
   });
 
-  it('never runs a transform, and is refused for a Date that only a transform declares', async () => {
+  it('never runs a transform, and delivers a Date that only a transform declares', async () => {
     const toDate = vi.fn((text: string) => new Date(text));
     const { emit } = await listen(eventWith(eventSchema(price.extend({ at: z.string().transform(toDate) })), true));
-    await expect(emit({ id: '7', amount: 1250, at: new Date(0) })).rejects.toThrow(/Priced.at .*@Type/);
+    const body = { id: '7', amount: 1250, at: new Date(0) };
+    expect(await emit(body)).toEqual(body);
     expect(toDate).not.toHaveBeenCalled();
   });
 

@@ -151,13 +151,14 @@ describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
 
 describe('a schema at the emit', () => {
   /** Resolves with the value as it is stored. */
-  async function emit(schema: z.ZodType, value: unknown) {
-    @OutboxEvent('order.noted', AGGREGATE)
+  async function emit(schema: z.ZodType, value: unknown, options: { parsed?: false } = {}) {
+    @OutboxEvent('order.noted', { ...AGGREGATE, ...options })
     class Noted extends eventSchema(z.object({ id: z.string(), value: schema })) {}
     const outbox = new RecordingOutbox();
     await outbox.emit(createEvent(Noted, { id: '7', value }));
     return Object(outbox.events[0]?.payload).value;
   }
+  const AS_INPUT = { parsed: false } as const;
   const named = z.object({ name: z.string() });
   const renamed = named.transform(({ name }) => ({ title: name }));
   const user = { name: 'Ann', password: 'secret' };
@@ -170,7 +171,6 @@ describe('a schema at the emit', () => {
   });
 
   it.each([
-    ['renames', renamed, { name: 'Ann' }],
     ['passes on unchecked', z.unknown(), { user }],
     ['allows in a loose object', named.loose(), { ...user, more: user }],
     ['allows in a record', z.record(z.string(), z.string()), user],
@@ -196,14 +196,9 @@ describe('a schema at the emit', () => {
       { renamed: ann, either: ann },
     ],
     ['a union, in some items of a list', z.array(either), [user, login, user], [ann, login, ann]],
-    ['a transform', optional.transform(({ password: _, ...rest }) => rest), user, ann],
-    ['a transform that renames another', optional.transform(({ name }) => ({ title: name })), user, ann],
-    [
-      'a transform, and has a default',
-      named.extend({ password: z.string().default('none') }).transform(({ name }) => ({ name })),
-      user,
-      ann,
-    ],
+    ['a union in a record', z.record(z.string(), either), { a: user, b: login }, { a: ann, b: login }],
+    ['a union in a tuple', z.tuple([z.number(), either]), [1, user], [1, ann]],
+    ['a lazy union', z.lazy(() => either), user, ann],
     ['a union, beside a computed value', either.transform((who) => ({ who, isNew: true })), user, ann],
     [
       'a union below a renamed key',
@@ -211,8 +206,42 @@ describe('a schema at the emit', () => {
       { either: user },
       { either: ann },
     ],
-  ])('does not store a key that is dropped by %s', async (_, schema, value, stored) => {
-    expect(await emit(schema, value)).toEqual(stored);
+  ])(
+    'refuses a key that is dropped by %s, and does not store it with "parsed: false"',
+    async (_, schema, value, stored) => {
+      await expect(emit(schema, value)).rejects.toThrow(/the output of its schema lacks value\..*"parsed: false"/);
+      expect(await emit(schema, value, AS_INPUT)).toEqual(stored);
+    },
+  );
+
+  it.each(['2020-01-01', '2099-01-01'])('refuses a key that a transform drops, beside the date %s', async (at) => {
+    const schema = optional
+      .extend({ at: z.string() })
+      .transform(({ password: _, ...rest }) => ({ ...rest, isNew: true }));
+    await expect(emit(schema, { ...user, at })).rejects.toThrow('the output of its schema lacks value.password.');
+    expect(await emit(schema, { ...ann, at })).toEqual({ ...ann, at });
+  });
+
+  it.each<[string, z.ZodType, unknown]>([
+    ['a text', optional.transform(({ name }) => name), user],
+    ['a count', z.array(optional).transform(({ length }) => length), [user]],
+  ])('refuses the keys of an object that a transform turns into %s', async (_, schema, value) => {
+    await expect(emit(schema, value)).rejects.toThrow(/lacks .*password/);
+  });
+
+  it('accepts the keys that a Map or the items of a Set still have', async () => {
+    expect(
+      await emit(
+        optional.transform((all) => new Map(Object.entries(all))),
+        user,
+      ),
+    ).toEqual(user);
+    expect(
+      await emit(
+        z.array(named).transform((all) => new Set(all)),
+        [ann],
+      ),
+    ).toEqual([ann]);
   });
 
   class Secret {
@@ -226,7 +255,13 @@ describe('a schema at the emit', () => {
   }
   const spare = z.object({ a: z.number().optional(), b: z.number().optional() });
 
-  it.each<[string, z.ZodType, unknown, unknown?]>([
+  it.each<[string, z.ZodType, unknown]>([
+    ['a key that it drops', optional.transform(({ name }) => ({ name })), user],
+    [
+      'a key that a preprocessor renames',
+      z.preprocess(({ login }: { login: string }) => ({ name: login }), named),
+      { login: 'ann' },
+    ],
     ['an optional key that it renames', optional.transform(({ name, password }) => ({ name, key: password })), user],
     [
       'a key without which it throws',
@@ -272,15 +307,11 @@ describe('a schema at the emit', () => {
       z.object({ end: z.string().optional().catch(undefined) }).transform(({ end }) => ({ isOver: hasCome(end) })),
       { end: FUTURE },
     ],
-    [
-      'one of two keys that replace each other',
-      spare.transform(({ a, b }) => ({ n: a ?? b })),
-      { a: 1, b: 1 },
-      { b: 1 },
-    ],
+    ['one of two keys that replace each other', spare.transform(({ a, b }) => ({ n: a ?? b })), { a: 1, b: 1 }],
     ['a default', z.object({ unit: z.string().default('m') }).transform(({ unit }) => ({ in: unit })), { unit: 'm' }],
-  ])('stores the input of a transform: %s', async (_, schema, value, stored = value) => {
-    expect(await emit(schema, value)).toEqual(stored);
+  ])('stores the input of a transform only with "parsed: false": %s', async (_, schema, value) => {
+    await expect(emit(schema, value)).rejects.toThrow('the output of its schema lacks');
+    expect(await emit(schema, value, AS_INPUT)).toEqual(value);
   });
 
   it('runs once if its output has every key', async () => {
@@ -294,18 +325,18 @@ describe('a schema at the emit', () => {
 
   it.each<[string, (stock: Record<string, number>) => unknown, number]>([
     ['moves', (stock) => new Map(Object.entries(stock)), 1],
-    ['adds up', (stock) => Object.values(stock).reduce((sum, count) => sum + count), 3],
+    ['adds up', (stock) => Object.values(stock).reduce((sum, count) => sum + count), 1],
   ])('does not run for each key of a large dictionary that it %s', async (_, transform, most) => {
     const stock = Object.fromEntries(Array.from({ length: 200 }, (_, index) => [`sku${index}`, index + 1]));
     let runs = 0;
     const schema = z.record(z.string(), z.number()).refine(() => ++runs);
-    expect(await emit(schema.transform(transform), stock)).toEqual(stock);
+    expect(await emit(schema.transform(transform), stock, AS_INPUT)).toEqual(stock);
     expect(runs).toBeLessThanOrEqual(most);
   });
 
   it('does not reveal the keys of a sensitive record', async () => {
     const roles = z.record(z.string(), named).transform((byEmail) => Object.values(byEmail));
-    @OutboxEvent('team.changed', { ...AGGREGATE, sensitive: ['roles'] })
+    @OutboxEvent('team.changed', { ...AGGREGATE, ...AS_INPUT, sensitive: ['roles'] })
     class Changed extends eventSchema(z.object({ id: z.string(), roles })) {}
     const change = (role: { name: string }) =>
       new RecordingOutbox().emit(createEvent(Changed, { id: '7', roles: { 'ann@example.com': role } }));

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { Test } from '@nestjs/testing';
 import { Exclude, Expose, Transform, Type } from 'class-transformer';
 import { IsInt, IsOptional, IsString, ValidateNested } from 'class-validator';
 import {
@@ -13,13 +12,13 @@ import {
   OutboxService,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
-import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { RelationLoader } from 'typeorm/query-builder/RelationLoader.js';
 import ts from 'typescript';
 import { describe, expect, it, vi } from 'vitest';
-import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { importExample } from '../../docs/load-example.js';
 import { useApplications } from '../listeners/listener-app.js';
+import { deliver, listenerOf } from './unit-listener.js';
 
 const AT = new Date(0);
 
@@ -163,38 +162,73 @@ const toTwoPlaces = Transform(({ value }) => Math.round(value * 100) / 100);
 const lineAt = (due: Date): Line => Object.assign(new Line(), { due });
 const toCents = Transform(({ value }) => value * 100);
 
-function listenerOf(eventClass: EventClass, seen: object[] = []): EventClass {
-  @Injectable()
-  class Listener {
-    @OnOutboxEvent('books', eventClass)
-    on(event: object): void {
-      seen.push(event);
-    }
-  }
-  return Listener;
+class Amount {
+  constructor(readonly cents: number) {}
 }
 
-/** Emits an event, and returns what a listener of its class gets. */
-async function deliver(event: object, payload?: object): Promise<object | undefined> {
-  const seen: object[] = [];
-  const providers = [listenerOf(event.constructor as EventClass, seen)];
-  const module = closedAfterTest(
-    await Test.createTestingModule({ imports: [OutboxTestingModule], providers }).compile(),
-  );
-  const outbox = module.get(RecordingOutbox);
-  await outbox.emit(event);
-  await module.get(TestListeners).deliver({ ...outbox.events[0], ...(payload && { payload }) });
-  return seen[0];
+class Period {
+  constructor(readonly from: Date) {
+    Object.freeze(this);
+  }
 }
+
+class Named {
+  name = 'Ann';
+
+  toString(): string {
+    return this.name;
+  }
+}
+
+class Member {
+  email = 'ann@example.com';
+  password = 'secret';
+
+  toJSON() {
+    return { email: this.email };
+  }
+}
+
+/** Like the values of a date library: a transform does not restore every field, and can change the time zone. */
+class Instant {
+  constructor(
+    readonly ms: number,
+    readonly zone = 'Z',
+  ) {}
+
+  toJSON() {
+    return new Date(this.ms).toISOString().replace('Z', this.zone);
+  }
+}
+
+const asCents = Transform(({ value }) => value.cents, { toPlainOnly: true });
+const fromCents = Transform(({ value }) => new Amount(value), { toClassOnly: true });
 
 it.each([
-  ['an undeclared Date', eventWith(AT), 'value would reach a listener as a string. Declare it with @Type(() => Date)'],
-  ['a list of dates', eventWith([AT]), 'value[0] would reach a listener as a string'],
+  ['a value that expects its "toPlainOnly" form', eventWith(new Amount(5), [asCents, fromCents]), 'value.cents would'],
+  [
+    'a list of such values',
+    eventWith([new Amount(5)], [Transform(({ value }) => value.map((one: number) => new Amount(one)))]),
+    'value[0].cents would',
+  ],
+  [
+    'a value that is restored from a wrong key',
+    eventWith(new Amount(5), [Transform(({ value }) => new Amount(value.amount))]),
+    'another type',
+  ],
+  [
+    'a value with toJSON() that comes back changed',
+    eventWith(new Instant(5), [Transform(() => new Instant(0))]),
+    '"parsed: false"',
+  ],
+  [
+    'a Date in a frozen value',
+    eventWith(new Period(AT), [Transform(({ value }) => new Period(value.from))]),
+    'value.from would',
+  ],
+  ['an object with toString()', eventWith(new Named()), '@Type(() => Named)'],
   ['an object with a getter', eventWith(new Money()), 'as a plain object. Declare it with @Type(() => Money)'],
-  ['an object with a method', eventWith(new Priced()), '@Type(() => Priced)'],
   ['an inherited getter in a list', eventWith([new Price()]), 'value[0] would'],
-  ['an undeclared object with a Date', eventWith(lineAt(AT)), 'value would reach a listener as a plain object'],
-  ['an undeclared Date of a declared object', eventWith(lineAt(AT), [Type(() => Line)]), 'value.due would'],
   ['an undeclared object with toJSON()', eventWith(new Serializable(5)), 'Declare it with @Transform()'],
   ['a declared object with a private field', eventWith(new Hidden(5), [Type(() => Hidden)]), 'value would'],
   [
@@ -213,9 +247,7 @@ it.each([
     eventWith(new Formatted(5), [Type(() => Formatted)]),
     'value.text would',
   ],
-  ['a subclass with a method', eventWith(new Express(), [Type(() => Priced)]), '"discriminator"'],
-  ['a random fallback', eventWith(null, [Transform(({ value }) => value ?? randomUUID())]), 'another value for value.'],
-  ['a random default of a nested class', eventWith([{}], [Type(() => Tagged)]), 'another value for value.*.tag.'],
+  ['a subclass that overrides a method', eventWith(new Express(), [Type(() => Priced)]), '"discriminator"'],
   ['a transform that removes a value', eventWith('u-7', [toNothing]), '"parsed: false"'],
   ['a transform that removes a Date', eventWith(AT, [toNothing]), '"parsed: false"'],
   ['a transform that returns null', eventWith(5, [Transform(() => null)]), '"parsed: false"'],
@@ -227,7 +259,7 @@ it.each([
     'could not convert the JSON',
   ],
   ["the event's own private field", new Refunded(5), 'Refunded.cents would'],
-  ['a Date that toJSON() converts', eventWith(AT, [], (at) => ({ value: at.toISOString() })), 'value would'],
+  ['a Date that toJSON() converts to a number', eventWith(AT, [], (at) => ({ value: at.getTime() })), 'value would'],
   ['a transform that throws', eventWith(5, [Transform(({ value }) => value.trim())]), 'could not convert the JSON'],
   ['a transform that a pipe may have applied', eventWith(1250, [toCents]), '"parsed: false"'],
   ['a field that is exposed to a group', eventWith(5, [Expose({ groups: ['admin'] })]), 'limits it to groups'],
@@ -239,6 +271,25 @@ it.each([
 
 it.each<[string, object, unknown]>([
   ['a declared object with a getter', eventWith(new Money(), [Type(() => Money)]), new Money()],
+  ['an undeclared Date', eventWith(AT), AT],
+  ['a list of dates', eventWith([AT]), [AT]],
+  ['an undeclared object with a Date', eventWith(lineAt(AT)), { sku: 'a', due: AT }],
+  ['an undeclared Date of a declared object', eventWith(lineAt(AT), [Type(() => Line)]), lineAt(AT)],
+  ['a Date that toJSON() converts', eventWith(AT, [], (at) => ({ value: at.toISOString() })), AT],
+  ['an object with a method', eventWith(new Priced()), { base: 1 }],
+  ['an object whose toJSON() omits a field', eventWith(new Member()), { email: 'ann@example.com' }],
+  [
+    'a value that a transform restores',
+    eventWith(new Amount(5), [Transform(({ value }) => new Amount(value.cents))]),
+    new Amount(5),
+  ],
+  [
+    'an instant in another time zone',
+    eventWith(new Instant(0, '-01:00'), [Transform(({ value }) => new Instant(Date.parse(value)))]),
+    new Instant(3_600_000),
+  ],
+  ['a random fallback', eventWith(null, [Transform(({ value }) => value ?? randomUUID())]), expect.any(String)],
+  ['a random default of a nested class', eventWith([{}], [Type(() => Tagged)]), [{ tag: expect.any(String) }]],
   ['a declared Date', eventWith(AT, [Type(() => Date)]), AT],
   ['a timestamp for a declared Date', eventWith(AT.toISOString(), [Type(() => Date)]), AT],
   ['a declared Buffer', eventWith(Buffer.from('a'), [Type(() => Buffer)]), Buffer.from('a')],
@@ -296,7 +347,55 @@ it('a transform applies once with "parsed: false"', async () => {
   expect(await deliver(new Paid())).toEqual({ id: '1', amount: 1250 });
 });
 
-it('an emit does not load a lazy relation, and does not keep calling a getter of public fields', async () => {
+it('a value of another type is refused with "parsed: false" too', async () => {
+  @OutboxEvent('paid', { aggregate: 'order', parsed: false })
+  class Paid {
+    @AggregateId() id = '1';
+    @asCents @fromCents total = new Amount(1250);
+  }
+  await expect(deliver(new Paid())).rejects.toThrow(
+    'Paid.total.cents would reach a listener as a value of another type',
+  );
+});
+
+it('an event whose toJSON() hides its aggregate id is refused only if a listener takes the class', async () => {
+  @OutboxEvent('paid', { aggregate: 'order' })
+  class Paid {
+    @AggregateId() id: string;
+
+    toJSON() {
+      return { name: 'paid', data: { id: this.id } };
+    }
+  }
+  const event = Object.assign(new Paid(), { id: '7' });
+  await expect(deliver(event)).rejects.toThrow('Paid.id would reach a listener as another value, because toJSON()');
+  expect(await new RecordingOutbox().emit(event)).toHaveLength(1);
+});
+
+it('a getter that depends on the time, throws, or reads a trimmed field does not fail an emit', async () => {
+  class Person {
+    @Transform(({ value }) => value.trim()) name = ' Ann ';
+
+    get title() {
+      return `Dr ${this.name}`;
+    }
+  }
+  class Clock {
+    start = 0;
+
+    get now() {
+      return process.hrtime.bigint();
+    }
+
+    get broken(): never {
+      throw new Error('not loaded');
+    }
+  }
+  expect(await deliver(eventWith(new Person(), [Type(() => Person)]))).toMatchObject({ value: { name: 'Ann' } });
+  expect(await deliver(eventWith(new Clock(), [Type(() => Clock)]))).toMatchObject({ value: expect.any(Clock) });
+});
+
+it('an emit reads no getter of an entity with a lazy relation', async () => {
   const [load, compute] = [vi.fn(async () => []), vi.fn()];
   class Order {
     cents = 5;
@@ -314,23 +413,23 @@ it('an emit does not load a lazy relation, and does not keep calling a getter of
   RelationLoader.prototype.enableLazyLoad.call({ load }, relation as never, Order.prototype);
   for (const _attempt of [1, 2]) await deliver(eventWith(new Order(), [Type(() => Order)]));
   expect(load).not.toHaveBeenCalled();
-  expect(compute).toHaveBeenCalledOnce();
+  expect(compute).not.toHaveBeenCalled();
 });
 
-it('a Date of a copied entity keeps its JSON form if the class has no such field', async () => {
+it('a Date of a copied entity arrives although the class has no such field', async () => {
   const event = Object.assign(eventWith(1), { createdAt: AT });
-  expect(await deliver(event)).toMatchObject({ createdAt: AT.toISOString() });
+  expect(await deliver(event)).toMatchObject({ createdAt: AT });
 });
 
 it('a class whose compiler has removed its fields is checked, except for the keys of a copied entity', async () => {
   class Paid {
     declare id: string;
-    declare due: Date;
+    declare due: Money;
   }
   OutboxEvent('paid', { aggregate: 'order', aggregateId: 'id' })(Paid);
-  await expect(deliver(createEvent(Paid, { id: '1', due: AT }))).rejects.toThrow('Paid.due would');
-  const entity = Object.assign(new Line(), { id: '1', due: AT });
-  expect(await deliver(createEvent(Paid, entity))).toMatchObject({ due: AT.toISOString() });
+  await expect(deliver(createEvent(Paid, { id: '1', due: new Money() }))).rejects.toThrow('Paid.due would');
+  const entity = Object.assign(new Tagged(), { id: '1', due: new Money() });
+  expect(await deliver(createEvent(Paid, entity))).toMatchObject({ due: { cents: 1250 } });
 });
 
 it('an emit does not construct an event that has only primitive fields', async () => {
@@ -384,9 +483,9 @@ describe('a field with @Expose({ name })', () => {
   });
 });
 
-describe('an undeclared Date in an application', () => {
+describe('an undeclared object with a getter in an application', () => {
   const { start } = useApplications();
-  const event = eventWith(AT);
+  const event = eventWith(new Money());
   const Paid = event.constructor as EventClass;
 
   async function emit(options: Parameters<typeof start>[0]): Promise<string[]> {

@@ -6,6 +6,7 @@ import {
 } from '../event/definition.js';
 import { refuseSharedTypes } from '../event/shared-types.js';
 import { refuseUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
+import { refuseUnreadableFields } from '../event/unreadable-fields.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {
@@ -111,6 +112,8 @@ export function resolveRouting(
   const emitted = [...routes, ...listeners.filter((one) => !one.isBackgroundRoute)].flatMap(({ events }) => events);
   for (const definition of emitted.flatMap((event) => findEventDefinition(event) ?? []))
     refuseUnknownSensitivePaths(definition);
+  const listenerClasses = new Set([...listeners, ...unrouted].flatMap(({ takenClasses }) => takenClasses));
+  for (const eventClass of listenerClasses) refuseUnreadableFields(eventClass);
 
   const shared = listenerOptionsOf(options, listenerTransport);
   const listenerDefaults = shared && resolveDestination('listeners', shared, 'listeners');
@@ -131,7 +134,7 @@ export function resolveRouting(
     typesRoutedToNone: new Set(routes.flatMap(({ events, to }) => (to.length === 0 ? events.map(typeOf) : []))),
     aggregateTypes: new Set(eventClasses.flatMap((event) => findEventDefinition(event)?.aggregateType ?? [])),
     remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
-    listenerClasses: new Set([...listeners, ...unrouted].flatMap(({ takenClasses }) => takenClasses)),
+    listenerClasses,
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
     hasBackgroundRoutes: [...listeners, ...unrouted].some(({ isBackgroundRoute }) => isBackgroundRoute),

@@ -4,7 +4,7 @@ import { Inject, type InjectionToken } from '@nestjs/common';
 import { type EntityManager, getMetadataArgsStorage } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
-import { namesKey } from '../event/validation/declared-fields.js';
+import { extendsMappedType, namesKey } from '../event/validation/declared-fields.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, type OptionNames } from '../support/options.js';
 import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
@@ -252,12 +252,16 @@ function toEvent(spec: EmitsEventSpec, value: unknown): object {
 function refuseOtherFields({ eventClass, className, method }: EmitsEventSpec, result: object): void {
   if ('schema' in eventClass || 'toJSON' in eventClass.prototype) return;
   const isEntity = (): boolean => getMetadataArgsStorage().tables.some(({ target }) => target === result.constructor);
+  const isMapped = extendsMappedType(eventClass);
   const others = Object.entries(result).flatMap(([key, value]) =>
-    value === undefined || (namesKey(eventClass, key) ?? !isEntity()) ? [] : key,
+    value === undefined || (namesKey(eventClass, key) ?? !(isMapped || isEntity())) ? [] : key,
   );
   if (others.length === 0) return;
+  const reason = isMapped
+    ? ' A mapped type such as PickType() shows only the fields that have a decorator of class-validator or class-transformer.'
+    : '';
   throw new InvalidEventError(
-    `${className}.${method}() returns fields that ${eventClass.name} does not declare: ${others.join(', ')}. Nothing was stored. Choose the event's fields with a mapping: @EmitsEvent(${eventClass.name}, (result) => ({ … })).`,
+    `${className}.${method}() returns fields that ${eventClass.name} does not declare: ${others.join(', ')}. Nothing was stored.${reason} Choose the event's fields with a mapping: @EmitsEvent(${eventClass.name}, (result) => ({ … })).`,
   );
 }
 

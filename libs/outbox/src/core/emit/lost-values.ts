@@ -1,106 +1,128 @@
 import { isDeepStrictEqual, types } from 'node:util';
-import { type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
-import { isComposite, isObject, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
+import { mayLoadLazily, membersOf, silentlyLostMember } from '../event/class-members.js';
+import type { Journey } from '../event/date-marks.js';
+import { aggregateIdProperty, type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
+import { isComposite, isInstance, isObject, type JsonObject, jsonOf } from '../event/json.js';
 import { isFieldOf } from '../event/validation/declared-fields.js';
-import { hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
-import { validationRulesOf } from '../event/validation-rules.js';
-import { InvalidEventError, UnexpectedStateError } from '../support/errors.js';
+import { hasRules, hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
+import { InvalidEventError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
 
-/** One value as it is emitted, stored, and given to a listener. */
-interface Journey<Value = unknown> {
-  readonly sent: Value;
-  readonly stored: unknown;
-  readonly received: Value;
-}
-
-const PRIVATE_GETTERS = new WeakMap<object, readonly string[]>();
-
-/** Whether an event whose fields are all primitive needs `refuseLostValues`. */
-export function mayLoseValues(event: object): boolean {
-  if ('toJSON' in event || privateGettersOf(event).length > 0) return true;
-  return Object.keys(event).some((key) => mayConvert(event.constructor, key));
-}
+/** What has produced a received value: the JSON with `@Type()`, the field's `@Transform()`, or that of an outer field. */
+type Maker = 'json' | 'transform' | 'outer transform';
 
 /**
- * Compares the fields of the event's class, and of the classes in them. A plain object keeps its JSON form, because it has no
+ * Compares the fields of the event's class, and of the instances in them. A plain object keeps its JSON form, because it has no
  * place for a decorator. What `toJSON()` or `@Exclude()` leaves out is left out on purpose.
  *
- * @throws InvalidEventError for the first field whose value a listener would not get.
+ * @throws InvalidEventError for the first field in which a listener would read another value, without an error.
  */
 export function refuseLostValues(definition: EventDefinition, { sent, stored, received }: Journey<object>): void {
+  const { eventClass } = definition;
+  const event = { sent: Object(sent), stored, received: Object(received) };
+  if ('toJSON' in sent) refuseLostAggregateId(eventClass, event);
   // An entity that was copied into the event brings keys that the listener knows nothing of.
   const source: JsonObject = Object(fieldSourceOf(sent));
-  const isField = (key: string): boolean => isFieldOf(definition.eventClass, key) ?? !(key in source);
-  const event = { sent: Object(sent), stored, received: Object(received) };
-  new ValueCheck(definition).compareMembers(event, definition.eventClass.name, isField);
+  const isField = (key: string): boolean => isFieldOf(eventClass, key) ?? !(key in source);
+  new ValueCheck(definition).compareMembers(event, eventClass.name, 'json', isField);
+  if (isInstance(sent)) refuseLostGetters(event, eventClass.name);
+}
+
+function refuseLostAggregateId(eventClass: EventClass, { sent, stored, received }: Journey<JsonObject>): void {
+  const key = String(aggregateIdProperty(eventClass));
+  const idOf = (event: JsonObject): unknown => jsonOf(() => String(event[key]));
+  if (key in Object(stored) || idOf(sent) === idOf(received)) return;
+  const step = 'Let toJSON() return the fields under their own names, or read them with @Expose({ name })';
+  throw lost(`${eventClass.name}.${key}`, 'another value, because toJSON() does not return it', step);
 }
 
 class ValueCheck {
   constructor(private readonly definition: EventDefinition) {}
 
-  compareMembers(journey: Journey<JsonObject>, path: string, isField: (key: string) => boolean): void {
+  compareMembers(journey: Journey<JsonObject>, path: string, maker: Maker, isField: (key: string) => boolean): void {
     const { sent, received } = journey;
     const stored: JsonObject = Object(journey.stored);
-    const type: object = Object.getPrototypeOf(received).constructor;
+    const type: object = Object.getPrototypeOf(received)?.constructor ?? Object;
     for (const key of Object.keys(sent)) {
       if (!Object.hasOwn(stored, key) || key in Object.prototype || !isField(key)) continue;
       const member = { sent: sent[key], stored: stored[key], received: received[key] };
-      const isSameJson = (): boolean =>
-        isDeepStrictEqual(
-          jsonOf(() => member.received),
-          member.stored,
-        );
-      if (isHiddenByExpose(type, key) && !isSameJson()) {
+      if (isHiddenByExpose(type, key) && !hasStoredJson(member)) {
         const step = 'Remove the @Expose() that limits it to groups, or gives its name to another field';
         throw lost(`${path}.${key}`, 'another value', step);
       }
       if (isExcluded(type, key)) continue;
-      const isEmpty = [member.stored].flat().some((item) => isObject(item) && Object.keys(item).length === 0);
-      if (isEmpty && [member.sent].flat().some(hasOnlyPrivateState)) {
-        const step = `If it has #private fields, use TypeScript's "private", or add toJSON() and restore it with @Transform(). If it is meant to be empty, add a toJSON() that returns its fields`;
-        throw lost(`${path}.${key}`, 'an empty object', step);
-      }
-      const isTransformed = hasTransform(type, key) && (member.received == null || isRestored(member));
-      if (isTransformed) this.refuseRepeatedTransform(member, `${path}.${key}`);
-      else this.compare(member, `${path}.${key}`);
+      const inherited = maker === 'json' || mayConvert(type, key) ? 'json' : 'outer transform';
+      this.compare(member, `${path}.${key}`, hasTransform(type, key) ? 'transform' : inherited);
     }
-    if (isPlainObject(sent)) return;
-    const getter = privateGettersOf(received).find((key) => differs(journey, (value) => value[key]));
-    if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
   }
 
-  private compare(journey: Journey, path: string): void {
+  private compare(journey: Journey, path: string, maker: Maker): void {
     const { sent, stored, received } = journey;
-    if (received === undefined || received instanceof Map || received instanceof Set) return;
-    if (!isComposite(sent)) this.refuseRepeatedTransform(journey, path);
-    else if (Array.isArray(sent) && Array.isArray(stored) && Array.isArray(received)) {
+    if (sent === null || (received === undefined && maker === 'json')) return;
+    if (Array.isArray(sent) && Array.isArray(stored) && Array.isArray(received) && sent.length === received.length) {
       for (const [index, item] of sent.entries()) {
-        this.compare({ sent: item, stored: stored[index], received: received[index] }, `${path}[${index}]`);
+        this.compare({ sent: item, stored: stored[index], received: received[index] }, `${path}[${index}]`, maker);
       }
-    } else if (isRestored(journey)) {
-      if (isComposite(received)) this.compareObjects({ sent, stored, received }, path);
-    } else {
-      const form = isComposite(received) ? 'a plain object' : `a ${typeof received}`;
-      const step = types.isDate(sent)
-        ? 'Declare it with @Type(() => Date), or emit a string'
-        : `Declare it with ${'toJSON' in sent ? '@Transform()' : `@Type(() => ${sent.constructor.name})`}, or emit plain values`;
-      throw lost(path, form, step);
-    }
+    } else if (isInstance(sent) && received != null) this.compareInstance({ sent, stored, received }, path, maker);
+    else if (maker === 'outer transform' && kindOf(sent) !== kindOf(received)) throw notRestored(path);
+    else if (maker !== 'json' || !isComposite(sent)) this.refuseRepeatedTransform(journey, path);
+    else if (isObject(sent) && isInstance(received)) this.compareOtherClass({ sent, stored, received }, path);
   }
 
-  private compareObjects(journey: Journey<JsonObject>, path: string): void {
+  private compareInstance(journey: Journey & { readonly sent: JsonObject }, path: string, maker: Maker): void {
     const { sent, stored, received } = journey;
-    if (isPlainObject(received) || types.isDate(received) || ArrayBuffer.isView(received)) return;
-    const type: EventClass = Object.getPrototypeOf(received).constructor;
-    const isSameClass = sent instanceof type;
-    if (isSameClass && hasBehavior(sent, type.prototype)) {
-      const step = `Name ${sent.constructor.name} in the "discriminator" option of @Type()`;
-      throw lost(path, `its base class ${type.name}`, step);
+    const prototype: object = Object.getPrototypeOf(sent);
+    if (isObject(stored) && Object.keys(stored).length === 0 && hasOnlyPrivateState(sent)) {
+      const step = `If it has #private fields, use TypeScript's "private", or add toJSON() and restore it with @Transform(). If it is meant to be empty, add a toJSON() that returns its fields`;
+      throw lost(path, 'an empty object', step);
     }
-    this.compareMembers(journey, path, (key) => isSameClass || isFieldOf(type, key) !== false);
-    const isWhole = isSameClass && 'toJSON' in sent && Object.keys(sent).every((key) => key in Object(stored));
-    if (isWhole && differs(journey, (value) => value)) throw lostPrivateField(path);
+    if (types.isDate(received)) this.refuseRepeatedTransform(journey, path);
+    else if (!isInstance(received)) this.compareWithPlain(journey, path, maker);
+    else if (Object.prototype.isPrototypeOf.call(Object.getPrototypeOf(received), sent)) {
+      if (silentlyLostMember(prototype, Object.getPrototypeOf(received)) !== undefined) {
+        const step = `Name ${sent.constructor.name} in the "discriminator" option of @Type()`;
+        throw lost(path, `its base class ${received.constructor.name}`, step);
+      }
+      this.compareSameClass({ sent, stored, received }, path, maker);
+    } else if (maker === 'json') this.compareOtherClass({ sent, stored, received }, path);
+  }
+
+  /** An instance may arrive as a plain object with its fields. A listener that calls a missing method fails, and can be redriven. */
+  private compareWithPlain(journey: Journey & { readonly sent: JsonObject }, path: string, maker: Maker): void {
+    const { sent, stored, received } = journey;
+    const form = isComposite(received) ? 'a plain object' : `a ${typeof received}`;
+    if (types.isDate(sent)) throw lost(path, form, 'Declare it with @Type(() => Date), or emit a string');
+    const hasOwnForm = !isObject(stored) || Object.keys(stored).some((key) => !Object.hasOwn(sent, key));
+    if (hasOwnForm || silentlyLostMember(Object.getPrototypeOf(sent), Object.prototype) !== undefined) {
+      const decorator = 'toJSON' in sent ? '@Transform()' : `@Type(() => ${sent.constructor.name})`;
+      throw lost(path, form, `Declare it with ${decorator}, or emit plain values`);
+    }
+    if (maker !== 'json') this.refuseRepeatedTransform(journey, path);
+    if (isObject(received)) this.compareMembers({ sent, stored, received }, path, 'json', () => true);
+  }
+
+  private compareSameClass(journey: Journey<JsonObject>, path: string, maker: Maker): void {
+    const { sent, stored, received } = journey;
+    if (ArrayBuffer.isView(received)) return;
+    if ('toJSON' in sent && maker !== 'json') this.compareJson(journey, path);
+    if (!isObject(stored)) return;
+    this.compareMembers(journey, path, maker, () => true);
+    refuseLostGetters(journey, path);
+    const isWhole = maker === 'json' && 'toJSON' in sent && Object.keys(sent).every((key) => key in stored);
+    if (isWhole && differs(journey, (value) => jsonOf(() => value))) throw lostPrivateField(path);
+  }
+
+  private compareOtherClass(journey: Journey<JsonObject>, path: string): void {
+    if (journey.received instanceof Map || ArrayBuffer.isView(journey.received)) return;
+    const type: EventClass = Object.getPrototypeOf(journey.received).constructor;
+    this.compareMembers(journey, path, 'json', (key) => isFieldOf(type, key) !== false);
+  }
+
+  /** The fields of a value such as a Decimal or a moment are its own concern. Its JSON says what it means. */
+  private compareJson({ stored, received }: Journey, path: string): void {
+    const json = jsonOf(() => received);
+    if (hasOtherKinds(stored, json)) throw notRestored(path);
+    this.refuseRepeatedTransform({ sent: stored, stored, received: json }, path);
   }
 
   private refuseRepeatedTransform({ stored, received }: Journey, path: string): void {
@@ -114,73 +136,60 @@ class ValueCheck {
   }
 }
 
-function isRestored({ sent, received }: Journey): boolean {
-  return (isComposite(received) && !isPlainObject(received)) || !needsClass(sent);
-}
-
-/** An instance may arrive as a plain object if neither it nor an instance in it has a method or a getter. */
-function needsClass(value: unknown): boolean {
-  if (!isComposite(value) || isPlainObject(value)) return false;
-  if ('toJSON' in value || (!Array.isArray(value) && hasBehavior(value))) return true;
-  return Object.values(value).some(needsClass);
-}
-
-/** A class with rules may have fields that are all optional, and that the compiler has removed. */
-function hasOnlyPrivateState(value: unknown): boolean {
-  if (!isObject(value) || 'toJSON' in value || !hasBehavior(value)) return false;
-  return Object.keys(value).length === 0 && validationRulesOf(value.constructor).length === 0;
+/** If all fields are equal, a getter can differ only by state that is not stored. */
+function refuseLostGetters(journey: Journey<JsonObject>, path: string): void {
+  const { sent, received } = journey;
+  const { getters } = membersOf(Object.getPrototypeOf(received));
+  if (getters.length === 0 || mayLoadLazily(sent)) return;
+  if (!Object.keys({ ...sent, ...received }).every((key) => isDeepStrictEqual(sent[key], received[key]))) return;
+  const getter = getters.find((key) => differs(journey, (value) => read(value, key)));
+  if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
 }
 
 /** The sent value is read twice, because a result that depends on the time or on chance proves nothing. */
-function differs({ sent, received }: Journey<JsonObject>, read: (value: JsonObject) => unknown): boolean {
-  const [before, after, again] = [sent, received, sent].map((value) => jsonOf(() => settled(read(value))));
-  return !isDeepStrictEqual(before, after) && isDeepStrictEqual(before, again);
+function differs({ sent, received }: Journey<JsonObject>, observe: (value: JsonObject) => unknown): boolean {
+  const before = observe(sent);
+  return !isDeepStrictEqual(before, observe(received)) && isDeepStrictEqual(before, observe(sent));
 }
 
-function settled(value: unknown): unknown {
-  if (types.isPromise(value)) value.catch(() => undefined); // an unhandled rejection would end the process
-  return value;
-}
-
-/** The prototypes of an instance below `base`, or below that of `Object`. */
-function prototypesOf(instance: object, base?: object): object[] {
-  const prototype: object | null = Object.getPrototypeOf(instance);
-  if (prototype === null || prototype === base || Object.getPrototypeOf(prototype) === null) return [];
-  return [prototype, ...prototypesOf(prototype, base)];
-}
-
-function hasBehavior(instance: object, base?: object): boolean {
-  return prototypesOf(instance, base)
-    .flatMap(Object.getOwnPropertyNames)
-    .some((key) => key !== 'constructor');
-}
-
-/** The getters that read a `#private` field. An emit compares no other getter, because that could load a lazy relation. */
-function privateGettersOf(instance: object): readonly string[] {
-  const known = PRIVATE_GETTERS.get(Object.getPrototypeOf(instance));
-  if (known !== undefined) return known;
-  const getters = prototypesOf(instance)
-    .flatMap((prototype) => Object.entries(Object.getOwnPropertyDescriptors(prototype)))
-    .flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(instance, get) ? key : []));
-  PRIVATE_GETTERS.set(Object.getPrototypeOf(instance), getters);
-  return getters;
-}
-
-/** A `#private` field throws a TypeError on a proxy. This one stops the getter at anything but a primitive field. */
-function readsPrivateField(instance: object, getter: () => unknown): boolean {
-  const stop = (): never => {
-    throw new UnexpectedStateError('the getter may load a relation');
-  };
-  const get = (_: object, key: string | symbol): unknown => {
-    const value: unknown = Object.getOwnPropertyDescriptor(instance, key)?.value;
-    return ['string', 'number', 'boolean'].includes(typeof value) ? value : stop();
-  };
+function read(instance: JsonObject, getter: string): unknown {
   try {
-    settled(getter.call(new Proxy({}, { get, has: stop, set: stop })));
-    return false;
-  } catch (error) {
-    return Object(error).name === 'TypeError';
+    const value = instance[getter];
+    if (!types.isPromise(value)) return value;
+    value.catch(() => undefined); // an unhandled rejection would end the process
+  } catch {
+    // A getter may need a field that this event does not have.
   }
+  return undefined;
+}
+
+function hasStoredJson({ stored, received }: Journey): boolean {
+  const json = jsonOf(() => received);
+  return isDeepStrictEqual(json, stored);
+}
+
+/** A class with rules may have fields that are all optional, and that the compiler has removed. */
+function hasOnlyPrivateState(instance: object): boolean {
+  const prototype: object = Object.getPrototypeOf(instance);
+  const { getters, methods } = membersOf(prototype);
+  if ('toJSON' in instance || getters.length + methods.size === 0) return false;
+  return Object.keys(instance).length === 0 && !hasRules(prototype);
+}
+
+function hasOtherKinds(stored: unknown, json: unknown): boolean {
+  if (stored === null) return false;
+  if (kindOf(stored) !== kindOf(json)) return true;
+  return isComposite(stored) && Object.keys(stored).some((key) => hasOtherKinds(stored[key], Object(json)[key]));
+}
+
+function kindOf(value: unknown): string {
+  return value == null || Number.isNaN(value) ? 'nothing' : typeof value;
+}
+
+function notRestored(path: string): InvalidEventError {
+  const step =
+    'Let its @Transform() restore it from its stored JSON, which is its fields or the result of its toJSON(). An emit does not apply "toPlainOnly"';
+  return lost(path, 'a value of another type', step);
 }
 
 function lostPrivateField(path: string): InvalidEventError {

@@ -35,7 +35,7 @@ import { DAY_MS, wallClockMs } from '../support/timing.js';
 import { traceHeadersAfter } from '../telemetry/inbox-telemetry.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
-import { readAsReceived, validateEvent } from './validate-event.js';
+import { readAsReceived, validateEmitted, validateEvent } from './validate-event.js';
 
 /** Headers, due time and dedupe key for the events of one `emit()`. */
 export interface EmitOptions {
@@ -81,6 +81,8 @@ const MAX_ID_CHARACTERS = 255;
 const MOST_COUNTED = 65_536;
 /** What `String()` makes of a missing value, an object or a promise. */
 const PLACEHOLDER = /^(?:undefined|null|NaN|\[object (?:Object|Promise)\])$/;
+/** Validation needs many times the memory of an event, so a long list is validated in slices. */
+const EVENTS_PER_SLICE = 500;
 const REMOVE_ADVICE = "TypeORM's remove() clears the key of an entity, so read it before.";
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
@@ -180,22 +182,31 @@ function requireLength(field: string, value: string): void {
   if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, unit);
 }
 
+/** The checks of an event that can be asynchronous. */
+type Validation = () => Promise<StorableEvent>;
+
 /** Calls `prepareEvent` for the events of one call, each with its own headers and cause. */
-export function prepareEvents(
+export async function prepareEvents(
   events: readonly object[],
   emit: EmitOptions,
   options: ResolvedOptions,
   trace: EventHeaders | undefined,
 ): Promise<StorableEvent[]> {
   const each = perEventOptionsOf(events, emit);
-  const prepared = events.map((event, index) => {
+  const validations = events.map((event, index): Validation => {
     const { headers, cause } = each?.[index] ?? {};
     const own = headers === undefined ? emit : { ...emit, headers: { ...emit.headers, ...headers } };
     if (cause === undefined) return prepareEvent(event, own, options, trace);
     const causeTrace = trace && traceHeadersAfter(cause);
-    return runForEvent(cause, () => prepareEvent(event, own, options, causeTrace));
+    const validated = runForEvent(cause, () => prepareEvent(event, own, options, causeTrace)());
+    validated.catch(() => undefined); // reported with its slice
+    return () => validated;
   });
-  return Promise.all(prepared);
+  const prepared: StorableEvent[] = [];
+  while (validations.length > 0) {
+    prepared.push(...(await Promise.all(validations.splice(0, EVENTS_PER_SLICE).map((validate) => validate()))));
+  }
+  return prepared;
 }
 
 /** @throws InvalidEventError, which quotes no value, because a cause has a payload. */
@@ -220,17 +231,17 @@ function isPerEventOptions(entry: unknown): boolean {
 
 /**
  * Checks one event completely before any SQL is sent, so that the caller's transaction stays usable when it is refused.
- * The content is taken before the first await, because the caller may change the event afterwards.
+ * The content is taken at once, because the caller may change the event afterwards.
  *
  * @param trace headers of the active span; trace headers from the caller take precedence.
  * @throws InvalidEventError, UnserializablePayloadError, LimitExceededError, UnroutedEventError
  */
-async function prepareEvent(
+function prepareEvent(
   event: object,
   emit: EmitOptions,
   options: ResolvedOptions,
   trace: EventHeaders | undefined,
-): Promise<StorableEvent> {
+): Validation {
   const definition = definitionOf(event);
   const destinations = options.routes.destinationsOf(definition.type);
   if (destinations === undefined) {
@@ -240,32 +251,36 @@ async function prepareEvent(
   }
   // Measure first: validation needs many times the memory of the event.
   const content = contentOf(event, definition, options, idFor(emit));
-  const validation = validateEvent(event, definition.type);
+  const hasListener = options.listenerClasses.has(definition.eventClass);
+  const emitted = { event, json: content.payload, definition, hasListener };
   try {
-    const hasListener = options.listenerClasses.has(definition.eventClass);
-    const { received, validate } = readAsReceived(event, content.payload, definition, { hasListener });
+    const { received, dates, isChanged } = readAsReceived(emitted);
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = withRenamedPaths(sensitivePaths(event, received), event, content.payload);
     const matching = conditional && matchRoutes(conditional, event, JSON.parse(headers));
     const routed = matching === undefined ? destinations : [...new Set(matching.flatMap(({ to }) => to))];
+    const isPrivate = !(
+      matching?.some(({ debezium }) => debezium === true) ?? options.routes.isForDebezium(definition.type)
+    );
+    // Debezium publishes the header with the marks, so it gets no dates that only a later listener could need.
+    const dateMarks = hasListener || isPrivate ? { className: definition.eventClass.name, paths: dates } : undefined;
     const storable = {
       ...content,
-      headers: withMarks(headers, marks, currentOrigin(headers)),
+      headers: withMarks(headers, marks, currentOrigin(headers), dateMarks),
       destinations: routed,
-      isPrivate: !(
-        matching?.some(({ debezium }) => debezium === true) ?? options.routes.isForDebezium(definition.type)
-      ),
+      isPrivate,
       orderedFor: orderedFor(definition, routed, options.destinations),
     };
-    await validation;
-    const completed = await validate?.();
-    if (completed === undefined) return storable;
-    const { text, bytes } = toPayloadJson(completed, options.maxPayloadBytes);
-    return { ...storable, payload: text, payloadBytes: bytes };
+    return async () => {
+      const completed = await validateEmitted(emitted, { dates, isChanged });
+      if (completed === undefined) return storable;
+      const { text, bytes } = toPayloadJson(completed, options.maxPayloadBytes);
+      return { ...storable, payload: text, payloadBytes: bytes };
+    };
   } catch (error) {
-    await validation; // a validation failure is the likely cause of any other error
-    throw error;
+    // A validation failure is the likely cause of any other error.
+    return () => validateEvent(emitted).then(() => Promise.reject(error));
   }
 }
 
@@ -325,7 +340,8 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
       `${definition.eventClass.name}.${String(property)} contains NUL or a lone surrogate, which PostgreSQL cannot store.`,
     );
   }
-  if (!(INHERITS_AGGREGATE in definition.eventClass))
+  // A user can be called "null". A missing key of an entity is undefined.
+  if (text !== 'null' && !(INHERITS_AGGREGATE in definition.eventClass))
     requirePresent(`${definition.eventClass.name}.${String(property)}`, text);
   return text;
 }

@@ -19,7 +19,7 @@ export function changedPaths(input: unknown, output: unknown, path: readonly str
   return mayChangeAgain(input, output) ? [path.join('.')] : [];
 }
 
-/** Trimming, a change of case and rounding do no harm twice. */
+/** Trimming, rounding, and a change of case or of time zone do no harm twice. */
 function mayChangeAgain(input: unknown, output: unknown): boolean {
   if (typeof input === 'string' && typeof output === 'string') return normalized(input) !== normalized(output);
   if (typeof input === 'number' && typeof output === 'number') return !isRounded(input, output);
@@ -34,5 +34,5 @@ function isRounded(input: number, output: number): boolean {
 }
 
 function normalized(text: string): string {
-  return text.trim().normalize().toUpperCase();
+  return parseTimestamp(text)?.toISOString() ?? text.trim().normalize().toUpperCase();
 }

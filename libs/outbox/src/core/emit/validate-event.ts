@@ -1,104 +1,82 @@
 import { isDeepStrictEqual } from 'node:util';
+import { membersOf } from '../event/class-members.js';
+import { type DatePath, findDates, restoreDates } from '../event/date-marks.js';
 import type { EventDefinition } from '../event/definition.js';
-import type { StandardSchema } from '../event/event-schema.js';
-import { isComposite, isPlainObject } from '../event/json.js';
+import { isComposite, isInstance, isPlainObject } from '../event/json.js';
 import { refuseUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
+import { refuseUnreadableFields } from '../event/unreadable-fields.js';
 import { declaresField } from '../event/validation/declared-fields.js';
-import { type Instantiated, instantiate, mayConvert } from '../event/validation/instantiate.js';
+import { hasConverters, hasRules, type Instantiated, instantiate } from '../event/validation/instantiate.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
-import { mayLoseValues, refuseLostValues } from './lost-values.js';
-import { refuseUnstableFallbacks } from './schema-defaults.js';
+import { refuseLostValues } from './lost-values.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
-interface AsReceived {
-  readonly received?: object;
-  /** Resolves with another payload to store, if the schema has added defaults or does not use a key. */
-  readonly validate?: () => Promise<unknown>;
-}
-
-/**
- * Runs the class-validator rules of the event's class; a class without rules passes.
- *
- * @throws InvalidEventError with the messages.
- */
-export async function validateEvent(event: object, type: string): Promise<void> {
-  rejectViolations(type, await findViolations(event));
-}
-
-interface ReadOptions {
+/** An event with the JSON that was taken from it. */
+export interface Emitted {
+  readonly event: object;
+  readonly json: string;
+  readonly definition: EventDefinition;
   /** Whether a listener takes the event's class. Any other receiver may use another class or language. */
   readonly hasListener: boolean;
 }
 
+interface AsReceived {
+  /** The handler's instance, if it can differ from the event. */
+  readonly received?: object | undefined;
+  /** The dates that only the stored marks can restore. */
+  readonly dates: readonly DatePath[];
+  /** Whether a handler's class-validator rules see other values than those of the event. */
+  readonly isChanged: boolean;
+}
+
+const UNCHANGED: AsReceived = { dates: [], isChanged: false };
+
 /**
  * Reads the payload back as a handler of the same class would.
  *
- * @returns the handler's instance, if it can differ from the event, and a function that validates what the handler would.
- * @throws InvalidEventError if a listener would not get a field's value.
+ * @throws InvalidEventError if a listener would not get a field's value; ConfigurationError if it would get none of that field.
  */
-export function readAsReceived(
-  event: object,
-  json: string,
-  definition: EventDefinition,
-  options: ReadOptions,
-): AsReceived {
-  const { schema, parsed } = definition;
-  const { hasListener } = options;
+export function readAsReceived(emitted: Emitted): AsReceived {
+  const { event, json, definition, hasListener } = emitted;
+  const { eventClass, schema, parsed } = definition;
   // Startup has not seen a class that is routed by the name of its type.
   refuseUnknownSensitivePaths(definition);
-  if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition, options);
-  if (schema !== undefined) checkParsedKeys(schema, json, definition);
-  if (!Object.values(event).some(isComposite) && !(hasListener && mayLoseValues(event))) return {};
-  const { instance: received, requiresArguments } = readBack(definition, json, options) ?? {};
-  if (received === undefined) return {};
-  const stored: unknown = hasListener && JSON.parse(json);
-  if (hasListener) refuseLostValues(definition, { sent: event, stored, received });
-  // Another class may accept an instance whose constructor got no arguments.
-  if ((requiresArguments && !hasListener) || isDeepStrictEqual(event, received)) return { received };
-  const validate = async (): Promise<void> => {
-    const isCertain = ({ path }: Violation): boolean => hasListener || isOfPlainObject(path, event, received);
-    rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
-    await refuseUnstableFallbacks(definition, stored, received, () => readBack(definition, json, options)?.instance);
-  };
-  return { received, validate };
-}
-
-/** The schema checks its own fields. Those that the class adds are read back as in a class without a schema. */
-function readWithSchema(
-  schema: StandardSchema,
-  event: object,
-  json: string,
-  definition: EventDefinition,
-  { hasListener }: ReadOptions,
-): AsReceived {
-  const own = Object.entries(event).filter(([key]) => declaresField(definition.eventClass, key));
-  const mayDiffer = own.some(
-    ([key, value]) => isComposite(value) || (hasListener && mayConvert(definition.eventClass, key)),
-  );
+  if (hasListener) refuseUnreadableFields(eventClass);
+  if (schema !== undefined && parsed) checkParsedKeys(schema, json, definition);
+  const isParsedLater = schema !== undefined && !parsed;
+  const sent = isParsedLater ? ownFieldsOf(emitted) : event;
+  if (!mayDiffer(sent, emitted)) return UNCHANGED;
   // A decorator that fails on one of the schema's fields does not fail a handler.
-  const read = (): object | undefined => readBack(definition, json, { hasListener: false })?.instance;
-  const received = mayDiffer ? read() : undefined;
-  const sent = Object.fromEntries(own);
-  const validate = async (): Promise<unknown> => {
-    const { added, completed } = await validateWithSchema(schema, json, definition);
-    if (hasListener && received !== undefined) {
-      const addedOf = (all: unknown): object => Object.fromEntries(added.map((key) => [key, Object(all)[key]]));
-      const stored = addedOf(JSON.parse(json));
-      refuseLostValues(definition, { sent, stored, received });
-      await refuseUnstableFallbacks(definition, stored, addedOf(received), () => addedOf(read()));
-    }
-    return completed;
-  };
-  return { received, validate };
+  const received = readBack(isParsedLater ? { ...emitted, hasListener: false } : emitted)?.instance;
+  if (received === undefined) return UNCHANGED;
+  const journey = { sent, stored: JSON.parse(json), received };
+  const dates = findDates(journey);
+  const isChanged = hasRules(eventClass.prototype) && !isDeepStrictEqual(event, received);
+  restoreDates(received, dates);
+  if (hasListener && !isParsedLater) refuseLostValues(definition, journey);
+  return { received, dates, isChanged };
 }
 
-function readBack(
-  { eventClass, schema }: EventDefinition,
-  json: string,
-  { hasListener }: ReadOptions,
-): Instantiated | undefined {
+/** The fields that a class declares beside its schema. They are read back as in a class without a schema. */
+function ownFieldsOf({ event, definition }: Emitted): object {
+  return Object.fromEntries(Object.entries(event).filter(([key]) => declaresField(definition.eventClass, key)));
+}
+
+function mayDiffer(sent: object, { definition: { eventClass }, hasListener }: Emitted): boolean {
+  const values = Object.values(sent);
+  if (values.some(hasInstance)) return true;
+  if (values.some(isComposite) && (hasConverters(eventClass) || hasRules(eventClass.prototype))) return true;
+  if (!hasListener) return false;
+  return hasConverters(eventClass) || 'toJSON' in sent || membersOf(Object.getPrototypeOf(sent)).getters.length > 0;
+}
+
+function hasInstance(value: unknown): boolean {
+  return Array.isArray(value) ? value.some(hasInstance) : isInstance(value);
+}
+
+function readBack({ definition: { eventClass, schema }, json, hasListener }: Emitted): Instantiated | undefined {
   try {
     return instantiate(eventClass, Object(withDeclaredDates(schema, JSON.parse(json), 'output')));
   } catch (error) {
@@ -108,6 +86,50 @@ function readBack(
       error,
     );
   }
+}
+
+/**
+ * Runs the class-validator rules of the event's class; a class without rules passes.
+ *
+ * @throws InvalidEventError with the messages.
+ */
+export async function validateEvent({ event, definition }: Emitted): Promise<void> {
+  rejectViolations(definition.type, await findViolations(event));
+}
+
+/**
+ * Validates the event, and then what a handler would get.
+ *
+ * @returns another payload to store, if a schema has added defaults or stripped keys.
+ * @throws InvalidEventError
+ */
+export async function validateEmitted(emitted: Emitted, { dates, isChanged }: AsReceived): Promise<unknown> {
+  const { json, definition, hasListener } = emitted;
+  const { schema, parsed } = definition;
+  if (schema !== undefined && !parsed) {
+    const sent = ownFieldsOf(emitted);
+    const { added, completed } = await validateWithSchema(schema, json, definition);
+    const isCompared = hasListener && added.length > 0 && mayDiffer(sent, emitted);
+    const received = isCompared ? readBack({ ...emitted, hasListener: false })?.instance : undefined;
+    if (received === undefined) return completed;
+    const payload = JSON.parse(json);
+    const stored = Object.fromEntries(added.map((key) => [key, payload[key]]));
+    refuseLostValues(definition, { sent, stored, received: restoreDates(received, dates) });
+    return completed;
+  }
+  await validateEvent(emitted);
+  if (isChanged) await validateReceived(emitted);
+  return undefined;
+}
+
+/** A handler validates before it restores the marked dates, so this needs an instance of its own. */
+async function validateReceived(emitted: Emitted): Promise<void> {
+  const { event, definition, hasListener } = emitted;
+  const { instance: received, requiresArguments } = readBack(emitted) ?? {};
+  // Another class may accept an instance whose constructor got no arguments.
+  if (received === undefined || (requiresArguments && !hasListener)) return;
+  const isCertain = ({ path }: Violation): boolean => hasListener || isOfPlainObject(path, event, received);
+  rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
 }
 
 /** Whether a value was emitted in a plain object, whose rules have not run yet, and reaches any receiver unchanged. */

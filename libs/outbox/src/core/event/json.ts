@@ -209,6 +209,11 @@ export function isPlainObject(value: unknown): value is JsonObject {
   return isObject(value) && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
 }
 
+/** An object of a class, such as a Date or an entity. */
+export function isInstance(value: unknown): value is JsonObject {
+  return isObject(value) && !isPlainObject(value);
+}
+
 /** The value at a path of member names; undefined if the path does not exist. */
 export function memberAt(value: unknown, ...path: readonly string[]): unknown {
   return path.reduce((parent, name) => (isObject(parent) ? parent[name] : undefined), value);

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { dateMarksOf, rememberDates } from './date-marks.js';
 
 /**
  * Digests of the aggregates whose events led to an event, the earliest first. It is stored with the event, so that an
@@ -42,9 +43,10 @@ export function rememberOrigin(headers: object, origin: Origin | undefined): voi
   origins.set(headers, origin);
 }
 
-/** A copy that has the same origin. */
+/** A copy that has the same origin and marked dates. */
 export function copyHeaders<Headers extends object>(headers: Headers): Headers {
   const copy = { ...headers };
   if (origins.has(headers)) rememberOrigin(copy, origins.get(headers));
+  rememberDates(copy, dateMarksOf(headers));
   return copy;
 }

@@ -1,6 +1,7 @@
 import { ConfigurationError } from '../support/errors.js';
 import { MAX_ERROR_CHARACTERS } from '../support/log-text.js';
 import { REMOVED_PATH } from '../support/url-paths.js';
+import { type DateMarks, rememberDates } from './date-marks.js';
 import type { EventHeaders } from './envelope.js';
 import { isObject, parseLosslessJson, peekJson } from './json.js';
 import { type Origin, rememberOrigin } from './origin.js';
@@ -200,14 +201,24 @@ export const MARKS_HEADER = 'outbox-sensitive';
 /** Starts the entry of that header that holds the event's origin. It is stored among the paths, but is not one. */
 export const ORIGIN_MARK = 'outbox:origin';
 
-/** Adds the paths and the origin to the JSON text of an event's headers. */
-export function withMarks(headersJson: string, paths: readonly FieldPath[], origin?: Origin): string {
-  const marks = origin === undefined ? paths : [...paths, [ORIGIN_MARK, ...origin]];
+/** Starts the entry that holds the name of the emitted class, and then the paths of its dates. */
+const DATES_MARK = 'outbox:dates';
+
+/** Adds the paths, the origin and the dates to the JSON text of an event's headers. */
+export function withMarks(
+  headersJson: string,
+  paths: readonly FieldPath[],
+  origin?: Origin,
+  dates?: DateMarks,
+): string {
+  const marks: (readonly unknown[])[] = [...paths];
+  if (origin !== undefined) marks.push([ORIGIN_MARK, ...origin]);
+  if (dates?.paths.length) marks.push([DATES_MARK, dates.className, ...dates.paths]);
   if (marks.length === 0) return headersJson;
   return JSON.stringify({ ...JSON.parse(headersJson), [MARKS_HEADER]: JSON.stringify(marks) });
 }
 
-/** Separates the paths and the origin from the other headers of a stored event. */
+/** Separates the paths, the origin and the dates from the other headers of a stored event. */
 export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths?: readonly FieldPath[] } {
   const marks = stored?.[MARKS_HEADER];
   const paths = typeof marks === 'string' ? peekJson(marks) : undefined;
@@ -217,7 +228,9 @@ export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths
   }
   const { [MARKS_HEADER]: _marks, ...headers } = stored;
   rememberOrigin(headers, paths.find(([first]) => first === ORIGIN_MARK)?.slice(1));
-  return { headers, paths: paths.filter(([first]) => first !== ORIGIN_MARK) };
+  const [, className, ...dates] = paths.find(([first]) => first === DATES_MARK) ?? [];
+  if (typeof className === 'string') rememberDates(headers, { className, paths: dates.filter(Array.isArray) });
+  return { headers, paths: paths.filter(([first]) => first !== ORIGIN_MARK && first !== DATES_MARK) };
 }
 
 /** A stored event as operators see it. `payload` is JSON text. */

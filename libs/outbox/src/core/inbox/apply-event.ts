@@ -1,11 +1,13 @@
 import type { EntityManager } from 'typeorm';
+import { datePathsFor, restoreDates } from '../event/date-marks.js';
 import { type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
 import { describeNewerVersion, type ReceivedEvent } from '../event/envelope.js';
 import { isObject, type JsonObject } from '../event/json.js';
+import { MAX_DEPTH } from '../event/payload-json.js';
 import { applySchema, describeIssues } from '../event/validation/apply-schema.js';
 import { receivesField } from '../event/validation/declared-fields.js';
 import { instantiate } from '../event/validation/instantiate.js';
-import { countValues, findManyIssues } from '../event/validation/large-payloads.js';
+import { countValues, exceedsDepth, findManyIssues } from '../event/validation/large-payloads.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { instanceFromOutput } from '../event/validation/schema-instance.js';
 import { findViolations } from '../event/validation/violations.js';
@@ -87,11 +89,14 @@ export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Prom
   const classes = handler.classesOf(event.type);
   if (classes === undefined) return undefined;
   // A listener's event was measured and validated by its emit.
-  if (handler.form === undefined || handler.isBackground) refuseTooManyValues(handler, event);
+  if (handler.form === undefined || handler.isBackground) refuseLargePayload(handler, event);
   return validInstance(classes, event);
 }
 
-function refuseTooManyValues({ maxBodyBytes, inbox }: GuardedHandler, { type, payload }: ReceivedEvent): void {
+function refuseLargePayload({ maxBodyBytes, inbox }: GuardedHandler, { type, payload }: ReceivedEvent): void {
+  if (exceedsDepth(payload, MAX_DEPTH)) {
+    throw new InboxRefusedError(`the payload of "${type}" is nested deeper than ${MAX_DEPTH} levels. Flatten it.`, 422);
+  }
   const limit = Math.max(MOST_VALUES, Math.floor((maxBodyBytes ?? inbox.options.maxBodyBytes) / 4));
   const count = countValues(payload);
   if (count <= limit) return;
@@ -124,18 +129,21 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
 
   const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
+  const dates = definition.version === event.version ? datePathsFor(eventClass, event.headers) : [];
   if (schema !== undefined && !parsed) {
     const issues = await findManyIssues(schema, payload);
     if (issues !== undefined) throw invalid(describeIssues(issues, payload, eventClass));
     const applied = await applySchema(schema, payload, eventClass, { isField: receivesField });
     if (applied.problems !== undefined) throw invalid(applied.problems);
-    return converting(definition, () => trackInstance(event.payload, instanceFromOutput(definition, payload, applied)));
+    const own = dates.filter(([key]) => applied.added.includes(String(key)));
+    const build = (): object => restoreDates(instanceFromOutput(definition, payload, applied), own);
+    return converting(definition, () => trackInstance(event.payload, build()));
   }
   const fields: object = Object(withDeclaredDates(schema, payload, 'output'));
   const { instance, complete } = converting(definition, () => instantiate(eventClass, fields));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
-  return trackInstance(event.payload, complete());
+  return trackInstance(event.payload, restoreDates(complete(), dates));
 }
 
 /** A problem can list every unknown key, or quote a long text. */

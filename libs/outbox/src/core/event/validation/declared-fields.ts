@@ -1,11 +1,13 @@
 import 'reflect-metadata';
+import { TransformationType } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
 import { aggregateIdProperty, type EventClass } from '../definition.js';
 import { extendsEventSchema } from '../event-schema.js';
-import { blankFactoryOf } from './instantiate.js';
+import { blankFactoryOf, hasConverters, hasTransform, rulesOf } from './instantiate.js';
 
-const INSTANCE_FIELDS = new WeakMap<EventClass, ReadonlySet<string>>();
+/** How Nest's packages name the class of a mapped type: `PickTypeClass` or `PickArticle`, depending on their version. */
+const MAPPED_TYPE = /^(?:Pick|Omit|Partial|DeepPartial|Intersection)[A-Z_]/;
 
 /** Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator. */
 export function declaresField(eventClass: EventClass, key: string): boolean {
@@ -36,19 +38,43 @@ export function hasHiddenFields(eventClass: EventClass, known: readonly string[]
   return known.some((key) => !instanceFieldsOf(eventClass).has(key));
 }
 
-/** Whether a key is a field of the class. Undefined if the compiler or a schema may have hidden it. */
+/** Whether a key is a field of the class. Undefined if the compiler, a mapped type or a schema may have hidden it. */
 export function isFieldOf(type: EventClass, key: string): boolean | undefined {
   const fields = instanceFieldsOf(type);
-  if (fields.has(key) || isDecorated(type, key)) return true;
+  if (fields.has(key) || isDecorated(type, key) || hasInheritableDecorator(type, key)) return true;
   const id = aggregateIdProperty(type);
   const showsFields = typeof id === 'string' && !(id in type.prototype) ? fields.has(id) : fields.size > 0;
-  return showsFields && !('schema' in type) ? false : undefined;
+  return showsFields && !('schema' in type) && !extendsMappedType(type) ? false : undefined;
 }
 
 /** Whether the class names this key itself, so that it is meant for receivers. Undefined as for `isFieldOf`. */
 export function namesKey(type: EventClass, key: string): boolean | undefined {
+  return key in type.prototype || isFieldOf(type, key);
+}
+
+/** The fields that can be listed without an event. */
+export function knownFieldsOf(type: EventClass): ReadonlySet<string> {
+  const exposed: string[] = defaultMetadataStorage.getExposedProperties(type, TransformationType.PLAIN_TO_CLASS);
+  return new Set([...instanceFieldsOf(type), ...rulesOf(type.prototype).keys(), ...exposed]);
+}
+
+/** A mapped type, such as `PickType()`, does not record its fields. It copies only their defaults and some decorators. */
+export function extendsMappedType(type: EventClass): boolean {
+  const base: EventClass = Object.getPrototypeOf(type);
+  if (base.prototype === undefined) return false;
+  return (MAPPED_TYPE.test(base.name) && aggregateIdProperty(base) === undefined) || extendsMappedType(base);
+}
+
+/** `@Exclude()` and `@Sensitive()` do not count, because they do not say that receivers need the field. */
+function hasInheritableDecorator(type: EventClass, key: string): boolean {
+  if (rulesOf(type.prototype).has(key)) return true;
+  if (!hasConverters(type)) return false;
+  const toPlain: object[] = defaultMetadataStorage.findTransformMetadatas(type, key, TransformationType.CLASS_TO_PLAIN);
   return (
-    key in type.prototype || defaultMetadataStorage.findExposeMetadata(type, key) !== undefined || isFieldOf(type, key)
+    (defaultMetadataStorage.findExposeMetadata(type, key) ?? defaultMetadataStorage.findTypeMetadata(type, key)) !==
+      undefined ||
+    hasTransform(type, key) ||
+    toPlain.some((transform) => !('sensitivePaths' in transform))
   );
 }
 
@@ -61,7 +87,5 @@ function acceptsValue(eventClass: EventClass, key: string): boolean {
 }
 
 function instanceFieldsOf(eventClass: EventClass): ReadonlySet<string> {
-  const fields = INSTANCE_FIELDS.get(eventClass) ?? new Set(Object.keys(blankFactoryOf(eventClass).create()));
-  INSTANCE_FIELDS.set(eventClass, fields);
-  return fields;
+  return blankFactoryOf(eventClass).fields;
 }

@@ -97,27 +97,45 @@ function seesDecorators(): boolean {
 
 const IS_EXECUTOR_USABLE = seesDecorators();
 
-/** Whether a decorator of class-transformer may change this field on its way to a handler. */
-export function mayConvert(type: object, key: string): boolean {
-  return (
+const CONVERTERS = ['_typeMetadatas', '_transformMetadatas', '_exposeMetadatas', '_excludeMetadatas'];
+const HAS_CONVERTERS = new WeakMap<object, boolean>();
+
+/** Whether the class, or a base class, has any decorator of class-transformer. */
+export function hasConverters(type: object): boolean {
+  const known = HAS_CONVERTERS.get(type);
+  if (known !== undefined) return known;
+  const base: unknown = Object.getPrototypeOf(type);
+  const has =
     !IS_EXECUTOR_USABLE ||
-    hasTransform(type, key) ||
-    (defaultMetadataStorage.findExposeMetadata(type, key) ?? defaultMetadataStorage.findTypeMetadata(type, key)) !==
-      undefined
+    CONVERTERS.some((name) => defaultMetadataStorage[name].has(type)) ||
+    (typeof base === 'function' && hasConverters(base));
+  HAS_CONVERTERS.set(type, has);
+  return has;
+}
+
+/** Whether `@Type()` or `@Transform()` may change this field on its way to a handler. */
+export function mayConvert(type: object, key: string): boolean {
+  if (!hasConverters(type)) return false;
+  return (
+    !IS_EXECUTOR_USABLE || hasTransform(type, key) || defaultMetadataStorage.findTypeMetadata(type, key) !== undefined
   );
 }
 
 export function hasTransform(type: object, key: string): boolean {
-  return defaultMetadataStorage.findTransformMetadatas(type, key, TransformationType.PLAIN_TO_CLASS).length > 0;
+  return (
+    hasConverters(type) &&
+    defaultMetadataStorage.findTransformMetadatas(type, key, TransformationType.PLAIN_TO_CLASS).length > 0
+  );
 }
 
 /** Whether `@Exclude()`, on the field or its class, keeps the field from a handler. */
 export function isExcluded(type: object, key: string): boolean {
-  return !new LosslessExecutor().getKeys(type, { [key]: null }).includes(key);
+  return hasConverters(type) && !new LosslessExecutor().getKeys(type, { [key]: null }).includes(key);
 }
 
 /** Whether `@Expose()` limits the field to groups, of which a handler has none, or gives its name to another field. */
 export function isHiddenByExpose(type: object, key: string): boolean {
+  if (!hasConverters(type)) return false;
   const owner: string = defaultMetadataStorage.findExposeMetadataByCustomName(type, key)?.propertyName ?? key;
   return owner !== key || defaultMetadataStorage.findExposeMetadata(type, key)?.options?.groups?.length > 0;
 }
@@ -131,8 +149,13 @@ export interface Instantiated {
 }
 
 export function instantiate(eventClass: EventClass, payload: object): Instantiated {
-  const executor = new LosslessExecutor();
   const { requiresArguments, create } = blankFactoryOf(eventClass);
+  if (isAssignable(eventClass, payload)) {
+    const assigned = Object.assign(create(), copyJson(payload));
+    reviveDates(assigned);
+    return { instance: assigned, complete: () => assigned, requiresArguments };
+  }
+  const executor = new LosslessExecutor();
   const transformWithoutExecutor = (): object =>
     requiresArguments ? plainToClassFromExist(create(), payload) : plainToInstance(eventClass, payload);
   const instance: object = IS_EXECUTOR_USABLE
@@ -148,9 +171,19 @@ export function instantiate(eventClass: EventClass, payload: object): Instantiat
   return { instance, complete, requiresArguments: requiresArguments || executor.requiresArguments };
 }
 
+/** Whether class-transformer would only copy the payload: no decorator applies, and no key is named like a member. */
+function isAssignable(eventClass: EventClass, payload: object): boolean {
+  if (hasConverters(eventClass) || !isPlainObject(payload)) return false;
+  const { functions } = blankFactoryOf(eventClass);
+  return Object.keys(payload).every((key) => !(key in eventClass.prototype) && !functions.includes(key));
+}
+
 interface BlankFactory {
   /** False if `new` without arguments works, as class-transformer expects. */
   readonly requiresArguments: boolean;
+  /** The fields of a blank instance, and those of them that hold a function. */
+  readonly fields: ReadonlySet<string>;
+  readonly functions: readonly string[];
   create(): object;
 }
 
@@ -161,23 +194,25 @@ interface BlankFactory {
 export function blankFactoryOf(type: EventClass): BlankFactory {
   const known = FACTORIES.get(type);
   if (known !== undefined) return known;
-  const constructing: BlankFactory[] = [
-    { requiresArguments: false, create: () => new type() },
-    { requiresArguments: true, create: () => new type({}) },
-  ];
-  const factory = constructing.find(isUsable) ?? {
-    requiresArguments: true,
-    create: () => Object.create(type.prototype),
-  };
+  const factory = usableFactory({ requiresArguments: false, create: () => new type() }) ??
+    usableFactory({ requiresArguments: true, create: () => new type({}) }) ?? {
+      requiresArguments: true,
+      create: () => Object.create(type.prototype),
+      fields: new Set(),
+      functions: [],
+    };
   FACTORIES.set(type, factory);
   return factory;
 }
 
-function isUsable(factory: BlankFactory): boolean {
+function usableFactory(way: Pick<BlankFactory, 'requiresArguments' | 'create'>): BlankFactory | undefined {
   try {
-    return !Object.isFrozen(factory.create());
+    const blank = way.create();
+    const fields = Object.keys(blank);
+    const functions = fields.filter((key) => typeof Object.getOwnPropertyDescriptor(blank, key)?.value === 'function');
+    return Object.isFrozen(blank) ? undefined : { ...way, fields: new Set(fields), functions };
   } catch {
-    return false; // The constructor needs other arguments.
+    return undefined; // The constructor needs other arguments.
   }
 }
 
@@ -233,7 +268,12 @@ function declaresDate(prototype: object, property: string): boolean {
   );
 }
 
-function rulesOf(prototype: object): ReadonlyMap<string, readonly string[]> {
+/** Whether the class has any class-validator rule. */
+export function hasRules(prototype: object): boolean {
+  return rulesOf(prototype).size > 0;
+}
+
+export function rulesOf(prototype: object): ReadonlyMap<string, readonly string[]> {
   const known = RULES.get(prototype);
   if (known !== undefined) return known;
   const rules = new Map<string, string[]>();

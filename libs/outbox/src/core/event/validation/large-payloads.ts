@@ -32,6 +32,11 @@ export function countValues(json: unknown): number {
   return count;
 }
 
+/** Whether objects and lists are nested deeper than this, counted as an emit does. */
+export function exceedsDepth(json: unknown, levels: number): boolean {
+  return isComposite(json) && (levels === 0 || Object.values(json).some((member) => exceedsDepth(member, levels - 1)));
+}
+
 /**
  * Validates a large payload in parts, because a Standard Schema cannot stop early, and all of its issues may not fit in memory.
  *

@@ -4,6 +4,8 @@ import { isObject, isPlainObject, memberAt } from '../json.js';
 export type Shape =
   | { readonly kind: 'date' | 'unknown' }
   | { readonly kind: 'array'; readonly items: unknown }
+  | { readonly kind: 'collection'; memberAt(key: string): unknown }
+  | { readonly kind: 'lazy'; resolve(value: unknown): unknown }
   | { readonly kind: 'union'; readonly options: unknown }
   | { readonly kind: 'object'; readonly members: unknown; readonly allowsOtherKeys: boolean };
 
@@ -74,6 +76,15 @@ export function declaresKey(schema: unknown, key: string, side: Side): boolean {
   return options.length > 0 && options.every((option) => declaresKey(option, key, side));
 }
 
+/** A tuple has items and may have a rest. A record has only the rest. */
+function collection(items: unknown, rest: unknown): Shape {
+  return { kind: 'collection', memberAt: (key) => (Array.isArray(items) && items[Number(key)]) || rest };
+}
+
+function lazy(getter: unknown): Shape {
+  return typeof getter === 'function' ? { kind: 'lazy', resolve: (value) => getter(value) } : UNKNOWN;
+}
+
 function zod4Shape(definition: unknown, side: Side): Shape {
   const at = (...path: string[]): unknown => memberAt(definition, ...path);
   switch (at('type')) {
@@ -87,6 +98,11 @@ function zod4Shape(definition: unknown, side: Side): Shape {
     }
     case 'union':
       return { kind: 'union', options: at('options') };
+    case 'record':
+    case 'tuple':
+      return collection(at('items'), at('valueType') ?? at('rest'));
+    case 'lazy':
+      return lazy(at('getter'));
     case 'pipe':
       return shapeOf(at(side === 'input' ? 'in' : 'out'), side);
     default:
@@ -108,6 +124,11 @@ function zod3Shape(schema: unknown, side: Side): Shape {
     case 'ZodUnion':
     case 'ZodDiscriminatedUnion':
       return { kind: 'union', options: at('options') };
+    case 'ZodRecord':
+    case 'ZodTuple':
+      return collection(at('items'), at('valueType') ?? at('rest'));
+    case 'ZodLazy':
+      return lazy(at('getter'));
     case 'ZodBranded':
       return shapeOf(at('type'), side);
     case 'ZodPipeline':
@@ -141,6 +162,12 @@ function valibotShape(schema: unknown, side: Side): Shape {
     case 'union':
     case 'variant':
       return { kind: 'union', options: at('options') };
+    case 'record':
+    case 'tuple':
+    case 'tuple_with_rest':
+      return collection(at('items'), at('value') ?? at('rest'));
+    case 'lazy':
+      return lazy(at('getter'));
     case 'loose_object':
     case 'object_with_rest':
       return { kind: 'object', members: at('entries'), allowsOtherKeys: true };

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { logLine } from '../../support/log-text.js';
 import type { EventDefinition } from '../definition.js';
+import { isComposite } from '../json.js';
 import { marksOf } from '../sensitive-marks.js';
 
 /** Limits the paths that are remembered per class, because a dictionary can have new keys in every event. */
@@ -33,9 +34,17 @@ export function shownPath({ eventClass }: EventDefinition, path: string): string
 
 /** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
 export function droppedKeys(input: unknown, output: unknown): string[] {
-  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return [];
+  if (!isComposite(input)) return [];
+  const members = membersByKey(output);
   return Object.entries(input).flatMap(([key, member]) => {
+    if (!Array.isArray(input) && !(key in members)) return key;
     const name = Array.isArray(input) ? '*' : key;
-    return key in output ? droppedKeys(member, Reflect.get(output, key)).map((below) => `${name}.${below}`) : name;
+    return isComposite(member) ? droppedKeys(member, members[key]).map((below) => `${name}.${below}`) : [];
   });
+}
+
+function membersByKey(output: unknown): Record<string, unknown> {
+  if (output instanceof Map) return Object.fromEntries(output);
+  if (output instanceof Set) return Object([...output]);
+  return isComposite(output) ? output : {};
 }

@@ -1,8 +1,9 @@
 import type { ValidationError, ValidatorOptions } from 'class-validator';
 // @ts-expect-error The package has no declaration at this path.
 import { ValidationExecutor } from 'class-validator/cjs/validation/ValidationExecutor.js';
+import { isPlainObject } from '../json.js';
 import { maskText, sensitivePaths, sensitiveValues } from '../sensitive.js';
-import { validationRulesOf } from '../validation-rules.js';
+import { hasRules } from './instantiate.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */
@@ -51,13 +52,18 @@ class SlicingExecutor extends Executor {
         return;
       }
     }
-    super.nestedValidations(value, rules, error);
+    // class-validator tests `instanceof Object`, which fails for an object of another realm, as from `fetch()` under Jest.
+    super.nestedValidations(
+      isPlainObject(value) && !(value instanceof Object) ? { ...Object(value) } : value,
+      rules,
+      error,
+    );
   }
 }
 
 /** Returns the first 100 violations of the class-validator rules of the instance's class. */
 export async function findViolations(instance: object): Promise<Violation[]> {
-  if (validationRulesOf(instance.constructor).length === 0) return [];
+  if (!hasRules(Object.getPrototypeOf(instance))) return [];
   const executor = new SlicingExecutor();
   const found: Violation[] = [];
   executor.execute(instance, undefined, executor.errors);

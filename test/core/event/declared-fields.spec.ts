@@ -1,0 +1,163 @@
+import { runInNewContext } from 'node:vm';
+import { PickType } from '@nestjs/swagger';
+import { Expose, Type } from 'class-transformer';
+import { IsInt, IsOptional, IsString, ValidateNested } from 'class-validator';
+import {
+  AggregateId,
+  createEvent,
+  EmitsEvent,
+  type EventClass,
+  OutboxEvent,
+  Sensitive,
+} from 'nestjs-transactional-outbox';
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { BaseEntity, BeforeInsert, Entity, PrimaryColumn } from 'typeorm';
+import { describe, expect, it } from 'vitest';
+import { useApplications } from '../listeners/listener-app.js';
+import { automatic } from '../listeners/recording-listener.js';
+import { deliver, listenerOf } from './unit-listener.js';
+
+const AT = new Date(0);
+
+describe('an event that extends a mapped type', () => {
+  class Article {
+    id: string;
+    @IsString() title: string;
+    @Type(() => Number) views: number;
+    at: Date;
+    @Sensitive() author: string;
+    draft: string;
+  }
+  // As with a compiler that emits no type metadata.
+  for (const key of ['title', 'views']) Reflect.deleteMetadata('design:type', Article.prototype, key);
+
+  @OutboxEvent('published', { aggregate: 'article' })
+  class WithOwnField extends PickType(Article, ['title', 'views', 'at', 'author']) {
+    @AggregateId() id: string;
+  }
+
+  @OutboxEvent('published', { aggregate: 'article', aggregateId: 'title' })
+  class WithoutOwnField extends PickType(Article, ['title', 'views', 'at', 'author']) {}
+
+  async function returning(eventClass: EventClass, result: object): Promise<unknown> {
+    class Articles {
+      @EmitsEvent(eventClass)
+      async publish() {
+        return result;
+      }
+    }
+    const outbox = new RecordingOutbox();
+    await outbox.attach(new Articles()).publish();
+    return outbox.events[0]?.payload;
+  }
+
+  it('delivers a Date without a decorator', async () => {
+    const event = createEvent(WithOwnField, { id: '1', title: 'a', views: 1, at: AT, author: 'Ann' });
+    expect(await deliver(event)).toEqual(event);
+  });
+
+  it('needs no mapping for fields with an inherited decorator', async () => {
+    const fields = { id: '1', title: 'a', views: 1 };
+    expect(await returning(WithOwnField, fields)).toEqual(fields);
+  });
+
+  it.each([WithOwnField, WithoutOwnField])('needs a mapping for any other field: %o', async (eventClass) => {
+    await expect(returning(eventClass, { title: 'a', at: AT, author: 'Ann', draft: 'secret' })).rejects.toThrow(
+      /does not declare: at, author, draft\..*A mapped type .* with a mapping/,
+    );
+  });
+});
+
+describe('an entity in an event', () => {
+  class Profile {
+    constructor(readonly seenAt: Date) {}
+  }
+
+  class User extends BaseEntity {
+    email = 'ann@example.com';
+    profile = new Profile(AT);
+
+    @BeforeInsert()
+    normalize(): void {
+      this.email = this.email.toLowerCase();
+    }
+  }
+
+  @OutboxEvent('user.created', { aggregate: 'user' })
+  class UserCreated {
+    @AggregateId() id = '1';
+
+    constructor(readonly user: User) {}
+  }
+
+  it('arrives with its fields and dates, and a call of its method fails', async () => {
+    const { user }: UserCreated = Object(await deliver(new UserCreated(new User())));
+    expect(user).toEqual({ email: 'ann@example.com', profile: { seenAt: AT } });
+    expect(() => user.normalize()).toThrow(TypeError);
+  });
+});
+
+describe('an optional field that no listener could get', () => {
+  const { start } = useApplications();
+
+  class Money {
+    cents = 0;
+
+    get euros(): number {
+      return this.cents / 100;
+    }
+  }
+
+  @OutboxEvent('paid', { aggregate: 'order' })
+  class Paid {
+    @AggregateId() id = '1';
+    @IsOptional() tip?: Money;
+  }
+
+  @OutboxEvent('noted', { aggregate: 'order' })
+  class Noted {
+    @AggregateId() id = '1';
+    @Expose({ groups: ['admin'] }) note?: string;
+  }
+
+  it.each([
+    [Paid, 'Paid.tip would reach a listener without the getter euros of Money. Declare it with @Type(() => Money)'],
+    [Noted, 'Noted.note would reach a listener as another value'],
+  ])('fails the start, and every emit of a unit test: %o', async (eventClass, message) => {
+    await expect(start({ outbox: automatic(), providers: [listenerOf(eventClass)] })).rejects.toThrow(message);
+    await expect(deliver(new eventClass())).rejects.toThrow(message);
+    expect(await new RecordingOutbox().emit(new eventClass())).toHaveLength(1);
+  });
+
+  it('is not assumed for the type of an entity, which may hold the plain object that was saved', async () => {
+    @Entity()
+    class Wallet extends Money {
+      @PrimaryColumn('text') id: string;
+    }
+    @OutboxEvent('opened', { aggregate: 'wallet' })
+    class Opened {
+      @AggregateId() id = '1';
+      @IsOptional() wallet?: Wallet;
+    }
+    const event = Object.assign(new Opened(), { wallet: { cents: 5 } });
+    expect(await deliver(event)).toEqual(event);
+  });
+});
+
+describe('nested objects of another realm, as from structuredClone() under Jest', () => {
+  class Line {
+    @IsInt() count: number;
+  }
+
+  @OutboxEvent('ordered', { aggregate: 'order' })
+  class Ordered {
+    @AggregateId() id = '1';
+    @ValidateNested() @Type(() => Line) lines: Line[];
+  }
+  const ordered = (lines: string) => Object.assign(new Ordered(), { lines: runInNewContext(lines) });
+
+  it('are validated like those of this realm', async () => {
+    expect(await deliver(ordered('[{ count: 1 }]'))).toEqual({ id: '1', lines: [{ count: 1 }] });
+    await expect(deliver(ordered('[{ count: 0.5 }]'))).rejects.toThrow('lines.0.count must be an integer');
+  });
+});

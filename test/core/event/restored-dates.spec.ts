@@ -1,0 +1,116 @@
+import { Injectable } from '@nestjs/common';
+import { Expose } from 'class-transformer';
+import { IsOptional } from 'class-validator';
+import {
+  AggregateId,
+  createEvent,
+  eventSchema,
+  InboxEnvelope,
+  InboxEvent,
+  OnOutboxEvent,
+  OutboxEvent,
+  OutboxService,
+  type ReceivedEvent,
+} from 'nestjs-transactional-outbox';
+import { drain, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { DataSource } from 'typeorm';
+import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { useApplications } from '../listeners/listener-app.js';
+import { automatic } from '../listeners/recording-listener.js';
+import { deliver, withListener } from './unit-listener.js';
+
+const AT = new Date(0);
+const TEXT = AT.toISOString();
+
+@OutboxEvent('account.opened', { aggregate: 'account' })
+class AccountOpened {
+  @AggregateId() id = '1';
+  @IsOptional() trialEndsAt: Date | null = null;
+  other?: unknown;
+}
+
+const opened = (other?: unknown) => Object.assign(new AccountOpened(), { trialEndsAt: AT, other });
+
+describe('a Date that its class does not declare', () => {
+  const { start } = useApplications();
+
+  @Injectable()
+  class Mail {
+    readonly seen: unknown[] = [];
+
+    @OnOutboxEvent('single', AccountOpened)
+    one(@InboxEvent(AccountOpened) event: AccountOpened, @InboxEnvelope() { payload, headers }: ReceivedEvent): void {
+      this.seen.push(event.trialEndsAt, { payload, headers });
+    }
+
+    @OnOutboxEvent('batch', AccountOpened, { batch: {} })
+    all(events: AccountOpened[]): void {
+      this.seen.push(...events.map(({ trialEndsAt }) => trialEndsAt));
+    }
+  }
+
+  it.each([{}, { delayMs: 0 }])('reaches every listener, and leaves the envelope as it was: %o', async (options) => {
+    const app = await start({ outbox: automatic(), providers: [Mail] });
+    const outbox = app.get(OutboxService);
+    await outbox.transaction(() => outbox.emit(opened(), options));
+    await drain(app);
+    const { seen } = app.get(Mail);
+    expect(seen.filter((one) => one instanceof Date)).toEqual([AT, AT]);
+    expect(seen).toContainEqual({ payload: { id: '1', trialEndsAt: TEXT }, headers: {} });
+  });
+
+  it.each([
+    [true, {}],
+    [false, { 'outbox-sensitive': '[["outbox:dates","AccountOpened",["trialEndsAt"]]]' }],
+  ])('is marked for a later listener, unless Debezium would publish the mark: %s', async (debezium, headers) => {
+    const app = await start({ outbox: { routes: [{ events: [AccountOpened], to: [], debezium }] } });
+    const outbox = app.get(OutboxService);
+    await outbox.transaction(() => outbox.emit(opened()));
+    expect(await app.get(DataSource).query('select headers from outbox_event')).toEqual([{ headers }]);
+  });
+
+  it('does not turn a string beside it into a Date', async () => {
+    const event = opened([AT, TEXT, [AT], null]);
+    expect(await deliver(event)).toEqual(event);
+  });
+
+  async function receiveAs(instance: object): Promise<object | undefined> {
+    const sender = new RecordingOutbox();
+    await sender.emit(opened());
+    return withListener(instance, (_, receive) => receive(Object(sender.events[0])));
+  }
+
+  it('stays a string for another class', async () => {
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class Signup {}
+    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: AT });
+    expect(await receiveAs(new Signup())).toMatchObject({ trialEndsAt: TEXT });
+  });
+
+  it('stays a string in and after an upcast', async () => {
+    const upcast = { 1: (old: { trialEndsAt: unknown }) => ({ ...old, given: typeof old.trialEndsAt }) };
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id', version: 2, upcast })
+    class AccountOpened {}
+    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: TEXT, given: 'string' });
+  });
+
+  it("is restored in a field beside a schema, but not in one of the schema's", async () => {
+    const Base: new () => object = eventSchema(z.object({ id: z.string(), at: z.string() }));
+    @OutboxEvent('noted', { aggregate: 'note', aggregateId: 'id' })
+    class Noted extends Base {
+      @Expose() at: Date | string;
+      @Expose() seenAt: Date | null;
+    }
+    const event = Object.assign(createEvent(Noted, { at: AT, seenAt: AT }), { id: '1' });
+    expect(await deliver(event)).toEqual({ id: '1', at: TEXT, seenAt: AT });
+  });
+
+  it('has one mark for a whole list', async () => {
+    const app = await start({ outbox: automatic(), providers: [Mail] });
+    const outbox = app.get(OutboxService);
+    await outbox.transaction(() => outbox.emit(opened(Array(1000).fill(AT))));
+    const [{ length }] = await app.get(DataSource).query('select length(headers::text) from outbox_event');
+    expect(length).toBeLessThan(200);
+  });
+});
