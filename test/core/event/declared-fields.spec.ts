@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { PickType } from '@nestjs/swagger';
 import { Expose, Type } from 'class-transformer';
-import { IsInt, IsOptional, IsString, ValidateNested } from 'class-validator';
+import { IsDate, IsInt, IsOptional, IsString, ValidateNested } from 'class-validator';
 import {
   AggregateId,
   createEvent,
@@ -59,6 +59,17 @@ describe('an event that extends a mapped type', () => {
   it('needs no mapping for fields with an inherited decorator', async () => {
     const fields = { id: '1', title: 'a', views: 1 };
     expect(await returning(WithOwnField, fields)).toEqual(fields);
+  });
+
+  it('is not assumed from the name of an ordinary base class', async () => {
+    class PartialRefundEvent {
+      declare amount: number;
+    }
+    @OutboxEvent('refunded', { aggregate: 'order' })
+    class Refunded extends PartialRefundEvent {
+      @AggregateId() declare id: string;
+    }
+    expect(await returning(Refunded, { id: '1', amount: 4 })).toEqual({ id: '1', amount: 4 });
   });
 
   it.each([WithOwnField, WithoutOwnField])('needs a mapping for any other field: %o', async (eventClass) => {
@@ -129,6 +140,23 @@ describe('an optional field that no listener could get', () => {
     expect(await new RecordingOutbox().emit(new eventClass())).toHaveLength(1);
   });
 
+  it('is not assumed for a type without getters, which may hold a plain object', async () => {
+    class Address {
+      street = '';
+
+      toString(): string {
+        return this.street;
+      }
+    }
+    @OutboxEvent('moved', { aggregate: 'user' })
+    class Moved {
+      @AggregateId() id = '1';
+      @IsOptional() address?: Address;
+    }
+    const event = Object.assign(new Moved(), { address: { street: 'High Street' } });
+    expect(await deliver(event)).toEqual(event);
+  });
+
   it('is not assumed for the type of an entity, which may hold the plain object that was saved', async () => {
     @Entity()
     class Wallet extends Money {
@@ -155,6 +183,15 @@ describe('nested objects of another realm, as from structuredClone() under Jest'
     @ValidateNested() @Type(() => Line) lines: Line[];
   }
   const ordered = (lines: string) => Object.assign(new Ordered(), { lines: runInNewContext(lines) });
+
+  it('include dates', async () => {
+    @OutboxEvent('dated', { aggregate: 'order' })
+    class Dated {
+      @AggregateId() id = '1';
+      @IsDate() at: Date = runInNewContext('new Date(0)');
+    }
+    expect(await deliver(new Dated())).toEqual({ id: '1', at: AT });
+  });
 
   it('are validated like those of this realm', async () => {
     expect(await deliver(ordered('[{ count: 1 }]'))).toEqual({ id: '1', lines: [{ count: 1 }] });

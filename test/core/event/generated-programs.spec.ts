@@ -47,9 +47,9 @@ it('a generated event reaches its listener equal, and is refused only for a mist
     if (outcome === 'wrong' || isRefusedWrongly) faults.push(program);
   }
   expect({ ...counts, firstFault: faults[0] }).toEqual({
-    equal: 392,
+    equal: 393,
     wrong: 0,
-    refused: 108,
+    refused: 107,
     refusedWithoutMistake: 0,
   });
 }, 180_000);

@@ -171,13 +171,27 @@ describe('a value that the schema generates', () => {
   it.each([
     ['in place of null', id.nullish().transform((text) => text ?? randomUUID()), null, 'value'],
     ['in place of an invalid null', z.uuid().catch(() => randomUUID()), null, 'value'],
-    ['in a record', z.record(id, z.object({ token })), { a: {} }, 'value.a.token'],
-    ['in a transform', z.object({}).transform(() => ({ at: new Date() })), {}, 'value.at'],
-  ])('is left to each handler if it cannot be stored: %s', async (_, value, emitted, path) => {
-    const { emit, stored } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
+    ['in an intersection', z.object({}).and(z.object({ token })), {}, 'value.token'],
+    ['behind a preprocessor', z.preprocess((input) => input, z.object({ token })), {}, 'value.token'],
+  ])('fails every emit if it cannot be stored: %s', async (_, value, emitted, path) => {
+    const { emit, queue } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
     const body = { id: '7', value: emitted };
-    expect(await emit(body)).toHaveProperty(path, expect.anything());
-    expect((await stored())[0].payload).toEqual(body);
+    for (const _attempt of [1, 2, 3]) await expect(emit(body)).rejects.toThrow(`another value for ${path}.`);
+    expect(await queue(body)).toHaveProperty(path);
+  });
+
+  it('is stored if it is a default in a record', async () => {
+    const { emit, stored } = await listen(
+      eventWith(eventSchema(z.object({ id, value: z.record(id, z.object({ token })) }))),
+    );
+    const received = await emit({ id: '7', value: { a: {} } });
+    expect(received).toHaveProperty('value.a.token', (await stored())[0].payload.value.a.token);
+  });
+
+  it('is left to each handler if it is a time that a transform adds', async () => {
+    const value = z.object({}).transform(() => ({ at: new Date() }));
+    const { emit } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
+    expect(await emit({ id: '7', value: {} })).toHaveProperty('value.at', expect.any(Date));
   });
 
   it('may replace null if it is constant', async () => {

@@ -172,6 +172,27 @@ class Period {
   }
 }
 
+class Euros {
+  amount = 1250;
+
+  toJSON() {
+    return { amount: this.amount / 100 };
+  }
+}
+
+class Stamped {
+  meta = { at: AT };
+  readonly #cents: number;
+
+  constructor(cents = 0) {
+    this.#cents = cents;
+  }
+
+  get cents(): number {
+    return this.#cents;
+  }
+}
+
 class Named {
   name = 'Ann';
 
@@ -225,6 +246,20 @@ it.each([
     'a Date in a frozen value',
     eventWith(new Period(AT), [Transform(({ value }) => new Period(value.from))]),
     'value.from would',
+  ],
+  ['a random fallback', eventWith(null, [Transform(({ value }) => value ?? randomUUID())]), 'another value for value.'],
+  ['a random default of a nested class', eventWith([{}], [Type(() => Tagged)]), 'another value for value.*.tag.'],
+  ['an undeclared object whose toJSON() converts a field', eventWith(new Euros()), 'Declare it with @Transform()'],
+  ['a plain object for a "toPlainOnly" form', eventWith({ cents: 5 }, [asCents, fromCents]), 'another type'],
+  [
+    'a list for a transform of one item',
+    eventWith([new Amount(5)], [Transform(({ value }) => new Amount(value.cents))]),
+    'another type',
+  ],
+  [
+    'a private field beside a field that arrives changed',
+    eventWith(new Stamped(5), [Type(() => Stamped)]),
+    'value.cents would',
   ],
   ['an object with toString()', eventWith(new Named()), '@Type(() => Named)'],
   ['an object with a getter', eventWith(new Money()), 'as a plain object. Declare it with @Type(() => Money)'],
@@ -288,8 +323,7 @@ it.each<[string, object, unknown]>([
     eventWith(new Instant(0, '-01:00'), [Transform(({ value }) => new Instant(Date.parse(value)))]),
     new Instant(3_600_000),
   ],
-  ['a random fallback', eventWith(null, [Transform(({ value }) => value ?? randomUUID())]), expect.any(String)],
-  ['a random default of a nested class', eventWith([{}], [Type(() => Tagged)]), [{ tag: expect.any(String) }]],
+  ['the time in place of null', eventWith(null, [Transform(({ value }) => value ?? new Date())]), expect.any(Date)],
   ['a declared Date', eventWith(AT, [Type(() => Date)]), AT],
   ['a timestamp for a declared Date', eventWith(AT.toISOString(), [Type(() => Date)]), AT],
   ['a declared Buffer', eventWith(Buffer.from('a'), [Type(() => Buffer)]), Buffer.from('a')],
@@ -370,6 +404,40 @@ it('an event whose toJSON() hides its aggregate id is refused only if a listener
   const event = Object.assign(new Paid(), { id: '7' });
   await expect(deliver(event)).rejects.toThrow('Paid.id would reach a listener as another value, because toJSON()');
   expect(await new RecordingOutbox().emit(event)).toHaveLength(1);
+});
+
+it('an emit does not run a getter of public fields on the emitted object', async () => {
+  class Cart {
+    prices = [3, 1, 2];
+
+    get cheapest() {
+      return this.prices.sort()[0];
+    }
+  }
+  const cart = new Cart();
+  expect(await deliver(eventWith(cart, [Type(() => Cart)]))).toMatchObject({ value: { prices: [3, 1, 2] } });
+  expect(cart.prices).toEqual([3, 1, 2]);
+});
+
+it('the id of an envelope does not count as the aggregate id, but a converted one does', async () => {
+  const eventOf = (toJSON: (id: string) => object) => {
+    @OutboxEvent('paid', { aggregate: 'order' })
+    class Paid {
+      @AggregateId() id = '7';
+
+      toJSON() {
+        return toJSON(this.id);
+      }
+    }
+    return new Paid();
+  };
+  await expect(deliver(eventOf((id) => ({ id: 'event-1', data: { id } })))).rejects.toThrow('because toJSON()');
+  expect(await deliver(eventOf((id) => ({ id: `order-${id}` })))).toEqual({ id: 'order-7' });
+});
+
+it('an undeclared Date arrives if toJSON() renames its field', async () => {
+  const event = eventWith(AT, [Expose({ name: 'placed_at' })], (at) => ({ placed_at: at }));
+  expect(await deliver(event)).toMatchObject({ value: AT });
 });
 
 it('a getter that depends on the time, throws, or reads a trimmed field does not fail an emit', async () => {

@@ -6,6 +6,7 @@ import { isComposite, isInstance, isObject, type JsonObject, jsonOf } from '../e
 import { isFieldOf } from '../event/validation/declared-fields.js';
 import { hasRules, hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
 import { InvalidEventError } from '../support/errors.js';
+import { privateGettersOf, readGetter } from './private-getters.js';
 import { changedPaths } from './repeated-transform.js';
 
 /** What has produced a received value: the JSON with `@Type()`, the field's `@Transform()`, or that of an outer field. */
@@ -31,7 +32,9 @@ export function refuseLostValues(definition: EventDefinition, { sent, stored, re
 function refuseLostAggregateId(eventClass: EventClass, { sent, stored, received }: Journey<JsonObject>): void {
   const key = String(aggregateIdProperty(eventClass));
   const idOf = (event: JsonObject): unknown => jsonOf(() => String(event[key]));
-  if (key in Object(stored) || idOf(sent) === idOf(received)) return;
+  // An envelope can have an id of its own. A toJSON() that returns only fields has converted the id on purpose.
+  const isConverted = key in Object(stored) && Object.keys(Object(stored)).every((name) => name in sent);
+  if (isConverted || idOf(sent) === idOf(received) || idOf(sent) === idOf(Object(stored))) return;
   const step = 'Let toJSON() return the fields under their own names, or read them with @Expose({ name })';
   throw lost(`${eventClass.name}.${key}`, 'another value, because toJSON() does not return it', step);
 }
@@ -65,6 +68,7 @@ class ValueCheck {
       }
     } else if (isInstance(sent) && received != null) this.compareInstance({ sent, stored, received }, path, maker);
     else if (maker === 'outer transform' && kindOf(sent) !== kindOf(received)) throw notRestored(path);
+    else if (maker !== 'json' && isMisplaced(journey)) throw notRestored(path);
     else if (maker !== 'json' || !isComposite(sent)) this.refuseRepeatedTransform(journey, path);
     else if (isObject(sent) && isInstance(received)) this.compareOtherClass({ sent, stored, received }, path);
   }
@@ -92,7 +96,7 @@ class ValueCheck {
     const { sent, stored, received } = journey;
     const form = isComposite(received) ? 'a plain object' : `a ${typeof received}`;
     if (types.isDate(sent)) throw lost(path, form, 'Declare it with @Type(() => Date), or emit a string');
-    const hasOwnForm = !isObject(stored) || Object.keys(stored).some((key) => !Object.hasOwn(sent, key));
+    const hasOwnForm = !isObject(stored) || ('toJSON' in sent && !hasOnlyFieldsOf(sent, stored));
     if (hasOwnForm || silentlyLostMember(Object.getPrototypeOf(sent), Object.prototype) !== undefined) {
       const decorator = 'toJSON' in sent ? '@Transform()' : `@Type(() => ${sent.constructor.name})`;
       throw lost(path, form, `Declare it with ${decorator}, or emit plain values`);
@@ -136,13 +140,10 @@ class ValueCheck {
   }
 }
 
-/** If all fields are equal, a getter can differ only by state that is not stored. */
 function refuseLostGetters(journey: Journey<JsonObject>, path: string): void {
-  const { sent, received } = journey;
-  const { getters } = membersOf(Object.getPrototypeOf(received));
-  if (getters.length === 0 || mayLoadLazily(sent)) return;
-  if (!Object.keys({ ...sent, ...received }).every((key) => isDeepStrictEqual(sent[key], received[key]))) return;
-  const getter = getters.find((key) => differs(journey, (value) => read(value, key)));
+  const getters = privateGettersOf(journey.received);
+  if (getters.length === 0 || mayLoadLazily(journey.sent)) return;
+  const getter = getters.find((key) => differs(journey, (value) => jsonOf(() => readGetter(value, key))));
   if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
 }
 
@@ -152,15 +153,18 @@ function differs({ sent, received }: Journey<JsonObject>, observe: (value: JsonO
   return !isDeepStrictEqual(before, observe(received)) && isDeepStrictEqual(before, observe(sent));
 }
 
-function read(instance: JsonObject, getter: string): unknown {
-  try {
-    const value = instance[getter];
-    if (!types.isPromise(value)) return value;
-    value.catch(() => undefined); // an unhandled rejection would end the process
-  } catch {
-    // A getter may need a field that this event does not have.
-  }
-  return undefined;
+/** Whether `toJSON()` has done no more than omit fields. */
+function hasOnlyFieldsOf(sent: JsonObject, stored: JsonObject): boolean {
+  return Object.keys(stored).every(
+    (key) => Object.hasOwn(sent, key) && hasStoredJson({ sent, stored: stored[key], received: sent[key] }),
+  );
+}
+
+/** Whether a transform has put a list where it expects one item, or an object where it expects one of its fields. */
+function isMisplaced({ sent, stored, received }: Journey): boolean {
+  if (!isInstance(received)) return false;
+  if (Array.isArray(sent)) return isInstance(sent[0]) && received instanceof sent[0].constructor;
+  return isObject(stored) && Object.keys(stored).some((key) => isDeepStrictEqual(received[key], stored));
 }
 
 function hasStoredJson({ stored, received }: Journey): boolean {

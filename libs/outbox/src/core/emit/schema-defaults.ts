@@ -9,6 +9,7 @@ export async function withDefaults(schema: unknown, json: unknown): Promise<unkn
   if (!isComposite(json)) return json;
   const shape = shapeOf(schema, 'input');
   if (shape.kind === 'union') return changeByOption(Object(schema), Object(shape.options), json, withDefaults);
+  if (shape.kind === 'lazy') return withDefaults(shape.resolve(json), json);
   let result = json;
   const complete = async (key: string, member: unknown): Promise<void> => {
     const value = Object.hasOwn(json, key) ? await withDefaults(member, json[key]) : await defaultOf(Object(member));
@@ -18,6 +19,8 @@ export async function withDefaults(schema: unknown, json: unknown): Promise<unkn
   };
   if (shape.kind === 'array' && Array.isArray(json)) {
     for (const index of Object.keys(json)) await complete(index, shape.items);
+  } else if (shape.kind === 'collection') {
+    for (const key of Object.keys(json)) await complete(key, shape.memberAt(key));
   } else if (shape.kind === 'object' && isPlainObject(json)) {
     for (const [key, member] of Object.entries(Object(shape.members))) await complete(key, member);
   }
@@ -58,13 +61,4 @@ export function parse(schema: StandardSchema, json: unknown): Promise<SchemaResu
     return { ...(await result), isAsync: 'then' in result };
   };
   return validateWithDates(withDeclaredDates(schema, json, 'input'), validate).catch(() => ({ issues: [] }));
-}
-
-/** Whether a handler gets a value where the JSON has null or nothing. */
-export function hasFallback(json: unknown, output: unknown): boolean {
-  if (output == null) return false;
-  if (json == null) return true;
-  if (!isComposite(json) || !isComposite(output)) return false;
-  // What toJSON() leaves out is left out on purpose.
-  return Object.keys('toJSON' in output ? json : output).some((key) => hasFallback(json[key], output[key]));
 }

@@ -10,6 +10,7 @@ import { hasConverters, hasRules, type Instantiated, instantiate } from '../even
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
+import { refuseGeneratedValues } from './generated-values.js';
 import { refuseLostValues } from './lost-values.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
@@ -27,7 +28,7 @@ interface AsReceived {
   readonly received?: object | undefined;
   /** The dates that only the stored marks can restore. */
   readonly dates: readonly DatePath[];
-  /** Whether a handler's class-validator rules see other values than those of the event. */
+  /** Whether a handler's instance differs from the event, so that it needs checks of its own. */
   readonly isChanged: boolean;
 }
 
@@ -52,8 +53,9 @@ export function readAsReceived(emitted: Emitted): AsReceived {
   const received = readBack(isParsedLater ? { ...emitted, hasListener: false } : emitted)?.instance;
   if (received === undefined) return UNCHANGED;
   const journey = { sent, stored: JSON.parse(json), received };
-  const dates = findDates(journey);
-  const isChanged = hasRules(eventClass.prototype) && !isDeepStrictEqual(event, received);
+  const dates = findDates(sent, received);
+  const isChanged =
+    (hasRules(eventClass.prototype) || hasConverters(eventClass)) && !isDeepStrictEqual(event, received);
   restoreDates(received, dates);
   if (hasListener && !isParsedLater) refuseLostValues(definition, journey);
   return { received, dates, isChanged };
@@ -130,6 +132,8 @@ async function validateReceived(emitted: Emitted): Promise<void> {
   if (received === undefined || (requiresArguments && !hasListener)) return;
   const isCertain = ({ path }: Violation): boolean => hasListener || isOfPlainObject(path, event, received);
   rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
+  if (hasListener)
+    await refuseGeneratedValues(definition, JSON.parse(emitted.json), received, () => readBack(emitted)?.instance);
 }
 
 /** Whether a value was emitted in a plain object, whose rules have not run yet, and reaches any receiver unchanged. */

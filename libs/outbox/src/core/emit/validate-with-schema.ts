@@ -7,8 +7,9 @@ import { findManyIssues } from '../event/validation/large-payloads.js';
 import { keysOutsideOutput } from '../event/validation/schema-shape.js';
 import { droppedKeys, shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
+import { fallbacksOf, refuseGeneratedValues } from './generated-values.js';
 import { changedPaths } from './repeated-transform.js';
-import { hasFallback, withDefaults } from './schema-defaults.js';
+import { withDefaults } from './schema-defaults.js';
 import { withDeclaredKeys } from './stripped-keys.js';
 
 const MOST_LISTED = 10;
@@ -40,7 +41,7 @@ export async function validateWithSchema(
   if (issues !== undefined) throw rejected(definition, describeIssues(issues, emitted, eventClass));
   const apply = (payload: unknown): Promise<AppliedSchema> => requireValid(schema, payload, definition);
   const first = await apply(emitted);
-  const payload = hasFallback(emitted, first.output) ? await withDefaults(schema, emitted) : emitted;
+  const payload = fallbacksOf(emitted, first.output).length > 0 ? await withDefaults(schema, emitted) : emitted;
   const { output, added, input, unread } = payload === emitted ? first : await apply(payload);
   readAll([output, ...added.map((key) => input[key])]);
   const isOfSchema = (path: string): boolean => !added.includes(path);
@@ -53,6 +54,7 @@ export async function validateWithSchema(
       ' In @OutboxEvent, set "parsed: true" if a request pipe has already applied the schema, and "parsed: false" if not.',
     );
   }
+  await refuseGeneratedValues(definition, payload, output, async () => (await apply(payload)).output);
   const dropped = droppedKeys(
     without(emitted, (key) => !(key in output) && declaresField(eventClass, key)),
     output,
@@ -62,7 +64,7 @@ export async function validateWithSchema(
     throw invalid(
       definition,
       `the output of its schema lacks ${listed(definition, dropped).join(', ')}`,
-      ' Remove those keys from the event. If a transform needs them, set "parsed: false" in @OutboxEvent, which stores every key that the schema declares.',
+      ' Remove those keys from the event, and make them optional in the schema. If a transform needs them, set "parsed: false" in @OutboxEvent, which stores every key that the schema declares.',
     );
   }
   const declared = await withDeclaredKeys(

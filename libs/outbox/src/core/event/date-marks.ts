@@ -41,34 +41,33 @@ export function datePathsFor({ name }: { readonly name: string }, headers: objec
 }
 
 /** The paths of the dates that have come back as text. A plain object is not searched, because it keeps its JSON form. */
-export function findDates(event: Journey<object>): DatePath[] {
+export function findDates(event: object, instance: object): DatePath[] {
   const groups = new Map<string, DatePath[]>();
-  function visit({ sent, stored, received }: Journey, path: DatePath): void {
+  function visit(sent: unknown, received: unknown, path: DatePath): void {
     if (types.isDate(sent)) {
       if (received !== sent.toJSON()) return;
       const names = JSON.stringify(path.filter((step) => typeof step === 'string'));
       const group = groups.get(names) ?? [];
       group.push(path);
       groups.set(names, group);
-    } else if (isComposite(sent) && isComposite(stored) && isComposite(received)) {
-      for (const key of stepsInto(sent, stored, received)) {
-        if (isComposite(sent[key]))
-          visit({ sent: sent[key], stored: stored[key], received: received[key] }, [...path, key]);
+    } else if (isComposite(sent) && isComposite(received)) {
+      for (const key of stepsInto(sent, received)) {
+        if (isComposite(sent[key])) visit(sent[key], received[key], [...path, key]);
       }
     }
   }
-  visit(event, []);
+  visit(event, instance, []);
   // One path serves a whole list, unless some of its items have a string that only looks like a date.
   return [...groups].flatMap(([names, paths]) => {
     const shared: DatePath = JSON.parse(names);
-    return slotsAt(event.received, shared).length === paths.length ? [shared] : paths;
+    return slotsAt(instance, shared).length === paths.length ? [shared] : paths;
   });
 }
 
-function stepsInto(sent: object, stored: object, received: object): DatePath {
+function stepsInto(sent: object, received: object): DatePath {
   if (Array.isArray(sent)) return Array.isArray(received) && sent.length === received.length ? [...sent.keys()] : [];
   if (!isInstance(sent) && !isInstance(received)) return [];
-  return Object.keys(sent).filter((key) => Object.hasOwn(stored, key));
+  return Object.keys(sent).filter((key) => Object.hasOwn(received, key));
 }
 
 /** Turns the timestamps at these paths into Dates, and returns the instance. Any other value stays as it is. */

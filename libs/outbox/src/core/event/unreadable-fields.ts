@@ -1,6 +1,6 @@
 import { getMetadataArgsStorage } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
-import { silentlyLostMember } from './class-members.js';
+import { membersOf } from './class-members.js';
 import type { EventClass } from './definition.js';
 import { knownFieldsOf } from './validation/declared-fields.js';
 import { hasTransform, isExcluded, isHiddenByExpose, mayConvert } from './validation/instantiate.js';
@@ -35,7 +35,10 @@ function problemOf(eventClass: EventClass, key: string): string | undefined {
   if (mayConvert(eventClass, key) || isExcluded(eventClass, key)) return undefined;
   // A relation may never be loaded, and `save()` returns a plain object in place of an entity.
   if (getMetadataArgsStorage().tables.some(({ target }) => target === type)) return undefined;
-  const member = silentlyLostMember(type.prototype, Object.prototype);
+  // Without a getter, a plain object can have this type too.
+  const [getter] = membersOf(type.prototype).getters;
   const decorator = 'toJSON' in type.prototype ? '@Transform()' : `@Type(() => ${type.name})`;
-  return member && `without ${member} of ${type.name}. Declare it with ${decorator}, or give it a plain type`;
+  return (
+    getter && `without the getter ${getter} of ${type.name}. Declare it with ${decorator}, or give it a plain type`
+  );
 }

@@ -6,7 +6,7 @@ import { aggregateIdProperty, type EventClass } from '../definition.js';
 import { extendsEventSchema } from '../event-schema.js';
 import { blankFactoryOf, hasConverters, hasTransform, rulesOf } from './instantiate.js';
 
-/** How Nest's packages name the class of a mapped type: `PickTypeClass` or `PickArticle`, depending on their version. */
+/** How the name of a mapped type begins, as in `PickTypeClass` or `PartialArticle`. */
 const MAPPED_TYPE = /^(?:Pick|Omit|Partial|DeepPartial|Intersection)[A-Z_]/;
 
 /** Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator. */
@@ -62,7 +62,14 @@ export function knownFieldsOf(type: EventClass): ReadonlySet<string> {
 export function extendsMappedType(type: EventClass): boolean {
   const base: EventClass = Object.getPrototypeOf(type);
   if (base.prototype === undefined) return false;
-  return (MAPPED_TYPE.test(base.name) && aggregateIdProperty(base) === undefined) || extendsMappedType(base);
+  return isMappedType(base) || extendsMappedType(base);
+}
+
+/** The start of the name does not suffice, because a class of the application can be called `PartialRefundEvent`. */
+function isMappedType(type: EventClass): boolean {
+  if (!MAPPED_TYPE.test(type.name) || aggregateIdProperty(type) !== undefined) return false;
+  const isNameComputed = Object.getOwnPropertyDescriptor(type, 'name')?.get !== undefined;
+  return isNameComputed || /(?:TypeClass|Type)$/.test(type.name) || rulesOf(type.prototype).size > 0;
 }
 
 /** `@Exclude()` and `@Sensitive()` do not count, because they do not say that receivers need the field. */

@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import type { ValidationError, ValidatorOptions } from 'class-validator';
 // @ts-expect-error The package has no declaration at this path.
 import { ValidationExecutor } from 'class-validator/cjs/validation/ValidationExecutor.js';
@@ -66,7 +67,7 @@ export async function findViolations(instance: object): Promise<Violation[]> {
   if (!hasRules(Object.getPrototypeOf(instance))) return [];
   const executor = new SlicingExecutor();
   const found: Violation[] = [];
-  executor.execute(instance, undefined, executor.errors);
+  executor.execute(withLocalDates(instance), undefined, executor.errors);
   await collect(executor, '', found);
   if (found.length === 0) return [];
   // A custom message can quote the value, and the path has the keys of a Map.
@@ -93,4 +94,12 @@ async function collect(executor: SlicingExecutor, root: string, found: Violation
 function withChildren(error: ValidationError, parent: string): [ValidationError, string][] {
   const { property, children = [] } = error;
   return [[error, parent], ...children.flatMap((child) => withChildren(child, `${parent}${property}.`))];
+}
+
+/** `@IsDate()` tests `instanceof Date`, which fails for a date of another realm too. */
+function withLocalDates(instance: object): object {
+  const foreign = Object.entries(instance).filter(([, value]) => types.isDate(value) && !(value instanceof Date));
+  if (foreign.length === 0) return instance;
+  const local = Object.fromEntries(foreign.map(([key, value]) => [key, new Date(value)]));
+  return Object.setPrototypeOf({ ...instance, ...local }, Object.getPrototypeOf(instance));
 }
