@@ -137,7 +137,7 @@ function startShop(): Promise<TestingModule> {
 describe('a listener that the emitting process does not know', () => {
   const DEGRADED = { status: 'degraded', conditions: ['missed events'] };
 
-  it('is degraded in every process, until the backfill that its health suggests has given it every event', async () => {
+  it('is down in every process, until the backfill that its health suggests has given it every event', async () => {
     const returns = recordingListener('index', {}, ItemReturned);
     const { index, check, health, outbox, untilPaused } = await startIndex({}, { providers: [returns.provider] });
     const shop = await startShop();
@@ -148,8 +148,8 @@ describe('a listener that the emitting process does not know', () => {
     ]);
     await sell(shop);
     expect([await check(), index.calls]).toEqual([[expect.anything()], []]);
-    expect(await health()).toMatchObject(DEGRADED);
-    expect(await shop.get(OutboxHealthService).check()).toMatchObject({ status: 'degraded' });
+    expect(await health()).toMatchObject({ status: 'down', conditions: ['missed events'] });
+    expect(await shop.get(OutboxHealthService).check()).toMatchObject({ status: 'down' });
     expect(await outbox('status', '--strict')).toMatchObject({
       code: 1,
       out: expect.stringMatching(/missed events.*outbox backfill index --type item.returned --type item.sold/s),

@@ -62,7 +62,7 @@ it.each(['the startup', 'health', 'status', 'doctor', 'retire'])(
     }
     const text = await advice();
     expect(text).toMatch(/^(?:(?!discard).)*If mail was renamed.*discard/s);
-    for (const [, command = ''] of text.matchAll(/`outbox ((?:pause|backfill) .*?)`/g)) {
+    for (const [, command = ''] of text.matchAll(/`outbox ((?:pause|backfill|resume) .*?)`/g)) {
       const words = shellWords(command.replace('NEW_NAME', 'reminder')) ?? [];
       expect(await outboxHere(words, { env, answers: true })).toMatchObject({ code: 0 });
     }
@@ -85,12 +85,14 @@ it('the steps of the manual after a plain rename also move dead letters and sche
     "update outbox_event set destinations = '{mail}'; update outbox_delivery set destination = 'mail', status = 1",
   );
   await drain();
+  await run('pause', 'reminder');
   await run('pause', 'mail');
   await run('dead-letters', 'redrive', '--destination', 'mail');
   await run('backfill', 'reminder', '--replaces', 'mail');
   await query('update outbox_event_scheduled set due_at = now()');
   await drain();
   await run('backfill', 'reminder', '--replaces', 'mail');
+  await run('resume', 'reminder');
   await run('retire', 'mail');
   await drain();
   expect(app.get(Reminder).seen).toEqual(['lamp', 'sofa']);

@@ -72,7 +72,9 @@ describe('retiring a destination', () => {
       /^If old was renamed, .*outbox pause old .*outbox backfill NEW_NAME --replaces old /,
     );
     await app.destinations.pause('old', byHand);
-    expect(await warned()).toMatch(/^If old was renamed, [^`]*`outbox backfill NEW_NAME --replaces old /);
+    expect(await warned()).toMatch(
+      /^If old was renamed, [^`]*`outbox pause NEW_NAME [^`]*`, `outbox backfill NEW_NAME --replaces old /,
+    );
     await app.cli(...RETIRE);
     expect(await warned()).not.toContain('renamed');
   });

@@ -1,4 +1,10 @@
-import { DeadLetterService, DestinationService, EventLogService, ReplayService } from 'nestjs-transactional-outbox';
+import {
+  BackfillService,
+  DeadLetterService,
+  DestinationService,
+  EventLogService,
+  ReplayService,
+} from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -43,6 +49,19 @@ async function start({
     cli: (...args: string[]) => outboxHere([...args, '--url', app.database.url]),
   };
 }
+
+it('a rename does not give the new name an event that waits only because it was replayed', async () => {
+  const app = await start({ to: ['shipping', 'parcels'] });
+  await app.deliver(step('A', 1));
+  await app.module.get(DestinationService).pause('shipping', byHand);
+  const [waiting] = await app.deliver(step('B', 1));
+  await app.database.query("update outbox_event set destinations = '{shipping}'");
+  expect(await app.replays.replay({ destination: 'shipping' }, byHand)).toBe(1);
+  const filter = { destination: 'parcels', types: ['order.step'], replaces: 'shipping' };
+  await app.module.get(BackfillService).backfill(filter, byHand);
+  const queued = await app.database.query("select event_id from outbox_delivery where destination = 'parcels'");
+  expect(queued).toEqual([{ event_id: waiting }]);
+});
 
 describe('discarding the replay of an event', () => {
   it('leaves it delivered if the destination is retired', async () => {

@@ -57,7 +57,7 @@ async function release({
   const held = await services.blockedKeys.listReleasable(filter);
   if (held.length === 0) {
     const retrying = await services.blockedKeys.findRetrying(filter);
-    const advice = retrying === undefined ? '' : `\n${adviseOnRetrying(retrying, change.reason, options)}`;
+    const advice = retrying === undefined ? '' : `\n${adviseOnRetrying(retrying, options.reason ?? 'fixed', options)}`;
     throw new Failure(`no aggregate blocked by a dead letter matches. Nothing was changed.${advice}`);
   }
   const followers = held.reduce((sum, key) => sum + key.followers, 0);

@@ -179,9 +179,9 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
   if (missed) remarks.push(`${destination}: ${forSameTables(missed, connection)}`);
-  if (blocked) remarks.push(`${destination}: ${forSameTables(blocked, connection)}`);
   if (unconfigured) remarks.push(`${destination}: ${forSameTables(unconfigured, connection)}`);
   else if (stopped) remarks.push(`${destination}: ${stopped}`);
+  if (blocked) remarks.push(`${destination}: ${forSameTables(blocked, connection)}`);
   if (endpoints)
     remarks.push(`${destination}: ${endpoints}. Run "${commandLine(['endpoints'], {}, connection)}" to list them.`);
   if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);

@@ -62,9 +62,9 @@ const MOST_EXAMPLES = 5;
 /** A command with this many event ids fits into the 8,191 characters of a Windows command line. */
 const MOST_IDS = 200;
 
-/** A query: each `event_id` that the destination has yet to take in its order, or that may be unread in the WAL. */
+/** A query: each `event_id` that the destination has yet to take in its order, or that may be unread in the WAL. It has already had a replayed event with a `done_at`. */
 function unfinishedAt(names: OutboxNames, destination: string): string {
-  return `select event_id from ${names.delivery} where destination = ${destination} and (status = ${PENDING} or holds_key)
+  return `select event_id from ${names.delivery} where destination = ${destination} and (status = ${PENDING} or holds_key) and done_at is null
     union all select u.id from ${names.event} u where ${destination} = any (u.destinations) and ${isUnread(names, 'u')}`;
 }
 

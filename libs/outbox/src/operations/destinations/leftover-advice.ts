@@ -9,7 +9,7 @@ export function leftoverAdvice(destinations: readonly string[], quotedSchema: st
   );
   return [
     ...destinations.flatMap((name) => renameAdvice(name, quotedSchema) ?? []),
-    'To deliver everything that is left, restore the old name or serve it from another process.',
+    'If a name was not replaced by another, restore it or serve it from another process.',
     `Only if the events are no longer needed, discard them with: ${retire.join('; ')}`,
   ].join(' ');
 }
@@ -21,7 +21,12 @@ export function renameAdvice(
   { isPaused = false } = {},
 ): string | undefined {
   if (WEBHOOK_DESTINATIONS.includes(destination)) return undefined;
-  const steps = [...(isPaused ? [] : [['pause', destination]]), ['backfill', 'NEW_NAME', '--replaces', destination]];
-  const commands = steps.map((words) => `\`${suggestedCommand([...words, '--reason', 'rename'], quotedSchema)}\``);
-  return `If ${destination} was renamed, first give its queued events to the new name: run ${commands.join(', and then ')}. For dead letters and scheduled events, see docs/guides/changing-listeners.md#after-a-plain-rename.`;
+  const command = (...words: string[]): string =>
+    `\`${suggestedCommand([...words, '--reason', 'rename'], quotedSchema)}\``;
+  const steps = [
+    command('pause', 'NEW_NAME'),
+    ...(isPaused ? [] : [command('pause', destination)]),
+    command('backfill', 'NEW_NAME', '--replaces', destination),
+  ];
+  return `If ${destination} was renamed, first copy its queued events to the new name: run ${steps.join(', ')}, and then ${command('resume', 'NEW_NAME')}. Do not resume the old name, which would repeat them. For dead letters and scheduled events, see docs/guides/changing-listeners.md#after-a-plain-rename.`;
 }

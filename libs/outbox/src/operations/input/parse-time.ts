@@ -37,7 +37,7 @@ export function parseTime(given: string): Date {
   if (time === undefined) throw new InvalidInput('has a date, a time of day or an offset that does not exist.');
   if (clock !== undefined && zone === undefined) {
     throw new InvalidInput(
-      `needs a zone. Add your offset from UTC, as in "${date} ${clock}-05:00", or write "${date} ${clock}Z" for UTC.`,
+      `needs a zone. Add your offset from UTC, in the form "${date} ${clock}+HH:MM", or write "${date} ${clock}Z" for UTC.`,
     );
   }
   return time;

@@ -189,7 +189,7 @@ export class ReplayService {
     }
     if (selected.length > atMost) {
       throw new ConfigurationError(
-        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
+        `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost" (in the command, --at-most).`,
       );
     }
     return selected;
