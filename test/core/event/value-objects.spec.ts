@@ -193,6 +193,28 @@ class Stamped {
   }
 }
 
+class Basket {
+  owner = 'Ann';
+  readonly #lines: string[];
+
+  constructor(lines: string[]) {
+    this.#lines = lines;
+  }
+
+  get count(): number {
+    return this.#lines.length;
+  }
+}
+
+class Player {
+  nick?: string;
+  team = { name: 'Reds', secret: 'x' };
+
+  toJSON() {
+    return { nick: this.nick ?? null, team: { name: this.team.name } };
+  }
+}
+
 class Named {
   name = 'Ann';
 
@@ -261,6 +283,11 @@ it.each([
     eventWith(new Stamped(5), [Type(() => Stamped)]),
     'value.cents would',
   ],
+  [
+    'a private list that only the constructor sets',
+    eventWith(new Basket(['a']), [Type(() => Basket)]),
+    'value.count would',
+  ],
   ['an object with toString()', eventWith(new Named()), '@Type(() => Named)'],
   ['an object with a getter', eventWith(new Money()), 'as a plain object. Declare it with @Type(() => Money)'],
   ['an inherited getter in a list', eventWith([new Price()]), 'value[0] would'],
@@ -322,6 +349,12 @@ it.each<[string, object, unknown]>([
     'an instant in another time zone',
     eventWith(new Instant(0, '-01:00'), [Transform(({ value }) => new Instant(Date.parse(value)))]),
     new Instant(3_600_000),
+  ],
+  ['an object whose toJSON() omits a nested field', eventWith(new Player()), { nick: null, team: { name: 'Reds' } }],
+  [
+    'a duration in place of null',
+    eventWith(null, [Transform(({ value }) => value ?? performance.now())]),
+    expect.any(Number),
   ],
   ['the time in place of null', eventWith(null, [Transform(({ value }) => value ?? new Date())]), expect.any(Date)],
   ['a declared Date', eventWith(AT, [Type(() => Date)]), AT],
@@ -413,6 +446,10 @@ it('an emit does not run a getter of public fields on the emitted object', async
     get cheapest() {
       return this.prices.sort()[0];
     }
+
+    toJSON() {
+      return { prices: this.prices };
+    }
   }
   const cart = new Cart();
   expect(await deliver(eventWith(cart, [Type(() => Cart)]))).toMatchObject({ value: { prices: [3, 1, 2] } });
@@ -432,7 +469,7 @@ it('the id of an envelope does not count as the aggregate id, but a converted on
     return new Paid();
   };
   await expect(deliver(eventOf((id) => ({ id: 'event-1', data: { id } })))).rejects.toThrow('because toJSON()');
-  expect(await deliver(eventOf((id) => ({ id: `order-${id}` })))).toEqual({ id: 'order-7' });
+  expect(await deliver(eventOf((id) => ({ id: `order-${id}`, source: 'web' })))).toMatchObject({ id: 'order-7' });
 });
 
 it('an undeclared Date arrives if toJSON() renames its field', async () => {

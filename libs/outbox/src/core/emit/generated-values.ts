@@ -1,4 +1,4 @@
-import { isDeepStrictEqual, types } from 'node:util';
+import { isDeepStrictEqual } from 'node:util';
 import type { EventDefinition } from '../event/definition.js';
 import { isComposite, jsonOf } from '../event/json.js';
 import { parseTimestamp } from '../event/validation/instantiate.js';
@@ -7,8 +7,8 @@ import { InvalidEventError } from '../support/errors.js';
 
 type Fallback = readonly [path: string, value: unknown];
 
-/** A whole number above this may be a time since 1970. */
-const SMALLEST_EPOCH = 1e9;
+/** A shorter text may be one of a few choices. */
+const SHORTEST_ID = 10;
 
 /** The values that a handler gets where the JSON has null or nothing. In a path, `*` stands for the items of an array. */
 export function fallbacksOf(json: unknown, output: unknown, path = ''): Fallback[] {
@@ -22,42 +22,35 @@ export function fallbacksOf(json: unknown, output: unknown, path = ''): Fallback
 }
 
 /**
- * Refuses a random value that is not stored, such as an id that a transform generates, because each attempt would get another one.
- * A time is left alone, and any other value must change twice, so that a tick of the clock cannot fail an emit.
+ * Refuses a random id that is not stored, as from a transform, because each attempt would get another one. That is a text other than
+ * a timestamp which differs in three runs. Numbers and times are left alone, so that a tick of the clock cannot fail an emit.
  *
  * @param read returns what a handler gets for the JSON.
  * @throws InvalidEventError
  */
-export async function refuseGeneratedValues(
+export async function refuseGeneratedIds(
   definition: EventDefinition,
   json: unknown,
   output: unknown,
   read: () => unknown,
 ): Promise<void> {
-  let changing = new Map(fallbacksOf(json, output).entries());
-  for (let round = 0; round < 2 && changing.size > 0; round += 1) {
-    const before = changing;
-    const again = [...fallbacksOf(json, await read()).entries()];
-    changing = new Map(
-      again.filter(([index, [, value]]) => before.has(index) && differ(before.get(index)?.[1], value)),
+  const textsOf = (value: unknown): Fallback[] =>
+    fallbacksOf(json, value).flatMap(([path, fallback]) =>
+      textsIn(jsonOf(() => fallback)).map((text): Fallback => [path, text]),
     );
-  }
-  const [fallback] = changing.values();
-  if (fallback === undefined) return;
+  const first = textsOf(output);
+  if (first.length === 0) return;
+  const second = textsOf(await read());
+  if (isDeepStrictEqual(first, second)) return;
+  const third = textsOf(await read());
+  const generated = first.find((_, index) => new Set([first, second, third].map((run) => run[index]?.[1])).size === 3);
+  if (generated === undefined) return;
   throw new InvalidEventError(
-    `event ${definition.type} is not valid: each handler would get another value for ${shownPath(definition, fallback[0])}. Nothing was stored. Emit that value, instead of generating it in the schema or class.`,
+    `event ${definition.type} is not valid: each handler would get another value for ${shownPath(definition, generated[0])}. Nothing was stored. Emit that value, instead of generating it in the schema or class.`,
   );
 }
 
-function differ(one: unknown, other: unknown): boolean {
-  if (isTime(one)) return false;
-  if (isComposite(one) && isComposite(other) && !('toJSON' in one))
-    return Object.keys(one).some((key) => differ(one[key], other[key]));
-  const [json, otherJson] = [one, other].map((value) => jsonOf(() => value));
-  return !isTime(json) && !isDeepStrictEqual(json, otherJson);
-}
-
-function isTime(value: unknown): boolean {
-  if (typeof value === 'number') return Number.isInteger(value) && value > SMALLEST_EPOCH;
-  return types.isDate(value) || (typeof value === 'string' && parseTimestamp(value) !== undefined);
+function textsIn(json: unknown): string[] {
+  if (isComposite(json)) return Object.values(json).flatMap(textsIn);
+  return typeof json === 'string' && json.length >= SHORTEST_ID && parseTimestamp(json) === undefined ? [json] : [];
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual, types } from 'node:util';
-import { mayLoadLazily, membersOf, silentlyLostMember } from '../event/class-members.js';
+import { membersOf, silentlyLostMember } from '../event/class-members.js';
 import type { Journey } from '../event/date-marks.js';
 import { aggregateIdProperty, type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
 import { isComposite, isInstance, isObject, type JsonObject, jsonOf } from '../event/json.js';
@@ -32,9 +32,10 @@ export function refuseLostValues(definition: EventDefinition, { sent, stored, re
 function refuseLostAggregateId(eventClass: EventClass, { sent, stored, received }: Journey<JsonObject>): void {
   const key = String(aggregateIdProperty(eventClass));
   const idOf = (event: JsonObject): unknown => jsonOf(() => String(event[key]));
-  // An envelope can have an id of its own. A toJSON() that returns only fields has converted the id on purpose.
-  const isConverted = key in Object(stored) && Object.keys(Object(stored)).every((name) => name in sent);
-  if (isConverted || idOf(sent) === idOf(received) || idOf(sent) === idOf(Object(stored))) return;
+  // An envelope can have an id of its own, beside the event's fields.
+  const isWrapped = Object.values(Object(stored)).some((member) => isObject(member) && idOf(member) === idOf(sent));
+  if (idOf(sent) === idOf(received) || (key in Object(stored) && (!isWrapped || idOf(Object(stored)) === idOf(sent))))
+    return;
   const step = 'Let toJSON() return the fields under their own names, or read them with @Expose({ name })';
   throw lost(`${eventClass.name}.${key}`, 'another value, because toJSON() does not return it', step);
 }
@@ -141,8 +142,7 @@ class ValueCheck {
 }
 
 function refuseLostGetters(journey: Journey<JsonObject>, path: string): void {
-  const getters = privateGettersOf(journey.received);
-  if (getters.length === 0 || mayLoadLazily(journey.sent)) return;
+  const getters = privateGettersOf(journey.sent, journey.received);
   const getter = getters.find((key) => differs(journey, (value) => jsonOf(() => readGetter(value, key))));
   if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
 }
@@ -153,10 +153,12 @@ function differs({ sent, received }: Journey<JsonObject>, observe: (value: JsonO
   return !isDeepStrictEqual(before, observe(received)) && isDeepStrictEqual(before, observe(sent));
 }
 
-/** Whether `toJSON()` has done no more than omit fields. */
-function hasOnlyFieldsOf(sent: JsonObject, stored: JsonObject): boolean {
-  return Object.keys(stored).every(
-    (key) => Object.hasOwn(sent, key) && hasStoredJson({ sent, stored: stored[key], received: sent[key] }),
+/** Whether `toJSON()` has done no more than omit fields, at any depth, or write `null` for a missing value. */
+function hasOnlyFieldsOf(sent: unknown, stored: unknown): boolean {
+  if (sent == null || !isComposite(stored)) return (jsonOf(() => sent) ?? null) === stored;
+  return (
+    isComposite(sent) &&
+    Object.keys(stored).every((key) => hasOnlyFieldsOf(Object.hasOwn(sent, key) ? sent[key] : undefined, stored[key]))
   );
 }
 

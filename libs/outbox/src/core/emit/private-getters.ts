@@ -1,29 +1,34 @@
 import { types } from 'node:util';
 import { mayLoadLazily, membersOf } from '../event/class-members.js';
-import type { JsonObject } from '../event/json.js';
+import { isPlainObject, type JsonObject } from '../event/json.js';
 
 /** By prototype: whether each getter that has been tried reads a `#private` field. */
 const READS_PRIVATE = new WeakMap<object, Map<string, boolean>>();
 const FAILED = Symbol('the getter has thrown');
 
 /**
- * The getters that read a `#private` field: they work on the instance, but throw on a copy of its public fields. Any other getter
- * runs once for each class, and never on the caller's object, which it might change.
- *
- * @param instance built from the JSON.
+ * The getters that read a `#private` field: they work on an instance, but throw on a copy of its public fields. Any other getter
+ * runs once for each class, and only on copies, because it might change the caller's object.
  */
-export function privateGettersOf(instance: JsonObject): readonly string[] {
-  const prototype: object = Object.getPrototypeOf(instance);
+export function privateGettersOf(sent: JsonObject, received: JsonObject): readonly string[] {
+  const prototype: object = Object.getPrototypeOf(received);
   const known = READS_PRIVATE.get(prototype) ?? new Map<string, boolean>();
   READS_PRIVATE.set(prototype, known);
   const candidates = membersOf(prototype).getters.filter((getter) => known.get(getter) !== false);
-  if (candidates.length === 0 || mayLoadLazily(instance)) return [];
+  if (candidates.length === 0 || mayLoadLazily(sent)) return [];
   for (const getter of candidates.filter((one) => !known.has(one))) {
-    const copy: JsonObject = Object.create(prototype, Object.getOwnPropertyDescriptors(instance));
+    const copy: JsonObject = Object.setPrototypeOf(copyOfFields({ ...sent }), prototype);
     if (readGetter(copy, getter) !== FAILED) known.set(getter, false);
-    else if (readGetter(instance, getter) !== FAILED) known.set(getter, true);
+    else if (readGetter(sent, getter) !== FAILED) known.set(getter, true);
   }
   return candidates.filter((getter) => known.get(getter));
+}
+
+/** Copies the lists and plain objects in a value. Instances are shared, because a copy would lack their private state. */
+function copyOfFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyOfFields);
+  if (!isPlainObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyOfFields(member)]));
 }
 
 /** A getter may need a field that this event does not have, so its error is a result like any other. */

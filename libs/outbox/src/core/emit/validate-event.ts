@@ -10,7 +10,7 @@ import { hasConverters, hasRules, type Instantiated, instantiate } from '../even
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
-import { refuseGeneratedValues } from './generated-values.js';
+import { refuseGeneratedIds } from './generated-values.js';
 import { refuseLostValues } from './lost-values.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
@@ -133,7 +133,7 @@ async function validateReceived(emitted: Emitted): Promise<void> {
   const isCertain = ({ path }: Violation): boolean => hasListener || isOfPlainObject(path, event, received);
   rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
   if (hasListener)
-    await refuseGeneratedValues(definition, JSON.parse(emitted.json), received, () => readBack(emitted)?.instance);
+    await refuseGeneratedIds(definition, JSON.parse(emitted.json), received, () => readBack(emitted)?.instance);
 }
 
 /** Whether a value was emitted in a plain object, whose rules have not run yet, and reaches any receiver unchanged. */

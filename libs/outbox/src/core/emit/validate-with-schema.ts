@@ -7,7 +7,7 @@ import { findManyIssues } from '../event/validation/large-payloads.js';
 import { keysOutsideOutput } from '../event/validation/schema-shape.js';
 import { droppedKeys, shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
-import { fallbacksOf, refuseGeneratedValues } from './generated-values.js';
+import { fallbacksOf, refuseGeneratedIds } from './generated-values.js';
 import { changedPaths } from './repeated-transform.js';
 import { withDefaults } from './schema-defaults.js';
 import { withDeclaredKeys } from './stripped-keys.js';
@@ -54,7 +54,7 @@ export async function validateWithSchema(
       ' In @OutboxEvent, set "parsed: true" if a request pipe has already applied the schema, and "parsed: false" if not.',
     );
   }
-  await refuseGeneratedValues(definition, payload, output, async () => (await apply(payload)).output);
+  await refuseGeneratedIds(definition, payload, output, async () => (await apply(payload)).output);
   const dropped = droppedKeys(
     without(emitted, (key) => !(key in output) && declaresField(eventClass, key)),
     output,

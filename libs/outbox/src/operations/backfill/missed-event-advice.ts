@@ -21,5 +21,5 @@ export function missedEventAdvice({ destination, missedTypes, expectedSince }: G
   }
   const types = missedTypes.flatMap((type) => ['--type', type]);
   const words = ['backfill', destination, ...types, '--emitted-after', expectedSince.toISOString(), '--dry-run'];
-  return `${cause}, as old processes do during the deployment that adds it. First check whether old code has done the work for these events, because a backfill would repeat it. If it has not, pause the listener until it has them, and preview a backfill with \`${suggestedCommand(words, quotedSchema)}\`. If it has, or the events are not needed, run \`${dismiss}\`. If the listener still misses new events, give every process that emits the same "listeners.classes" and routes`;
+  return `${cause}, as old processes do during the deployment that adds it. First check whether old code has done the work for these events, because a backfill would repeat it. If it has not, pause the listener, preview a backfill with \`${suggestedCommand(words, quotedSchema)}\`, run it, and resume the listener. If it has, or the events are not needed, run \`${dismiss}\`. If the listener still misses new events, give every process that emits the same "listeners.classes" and routes`;
 }
