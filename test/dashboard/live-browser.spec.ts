@@ -264,9 +264,9 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
       ] as const) {
         await row(aggregate).getByRole('button', { name: verb }).click();
         await confirm(page, verb);
+        await app.dispatcher.drain();
         await row(aggregate).waitFor({ state: 'detached' });
       }
-      await app.dispatcher.drain();
       app.billing.clear();
 
       await open('replay?aggregateId=B-7&destination=billing');
