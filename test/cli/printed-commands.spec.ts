@@ -34,7 +34,7 @@ it('`failures` prints an error first, and its pattern only for a group of severa
     app.ids.retrying,
   ]);
   const { out } = await app.cli('failures');
-  expect(out).toMatch(/^1 retrying .*\n {2}550 5.1.1 rejected by S3\n {2}outbox /m);
+  expect(out).toMatch(/^1 retrying .*\n {2}550 5.1.1 rejected by S3\n {2}Held back: .*\n {2}outbox /m);
   expect(out).toMatch(
     /^2 dead .*\n {2}HTTP 422: order B-\d has no VAT number\n {2}Grouped as: HTTP 422: order \* has no/m,
   );

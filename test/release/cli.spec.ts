@@ -15,7 +15,8 @@ const STATES = {
     unreachable: ['retrying'],
     dead: ['dead', 'waiting'],
     discarded: ['discarded'],
-    redriven: ['pending'],
+    // These releases keep the error of a redriven event.
+    redriven: ['retrying'],
     leased: ['in-flight'],
     pending: ['pending', 'waiting'],
     paused: ['pending'],

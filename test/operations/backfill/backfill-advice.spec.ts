@@ -143,11 +143,12 @@ describe('a backfill of events that were discarded', () => {
     expect(await app.cli(...NOTES, ...CONFIRMED)).toEqual({ code: 0, out: '1 queued.\n', err });
   });
 
-  it('says that they may have been delivered if a replay had queued them', async () => {
+  it('says that they may have been delivered if the replay of an earlier release had queued them', async () => {
     const app = await startLate();
     await app.emitLive(...notes(1));
     await app.received();
     await app.cli('replay', '--destination', 'late', ...CONFIRMED);
+    await app.database.query('update outbox_delivery set done_at = null');
     await discardQueue(app);
     expect((await app.cli(...NOTES, '--dry-run')).err).toContain('check that they were not delivered before');
   });

@@ -79,6 +79,20 @@ describe('retiring a destination', () => {
     expect(await warned()).not.toContain('renamed');
   });
 
+  it('discards a scheduled event of its preview that becomes due before the confirmation', async () => {
+    const app = await startWithLeftovers();
+    await app.destinations.pause('old', byHand);
+    const whileAsking = async () => {
+      await app.database.query('update outbox_event_scheduled set due_at = now()');
+      await app.dispatcher.drain();
+    };
+    const args = ['retire', 'old', '--reason', 'removed', '--url', app.database.url];
+    expect(await outboxHere(args, { answers: true, whileAsking })).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('Discarded 3 queued events, 1 dead letter'),
+    });
+  });
+
   it('discards only what its preview has counted, although more arrives before the confirmation', async () => {
     const app = await startWithLeftovers();
     const later: string[] = [];

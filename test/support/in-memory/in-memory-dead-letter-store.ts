@@ -1,3 +1,4 @@
+import { REAPED_ERROR } from '../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
 import type { ChangedDeliveries } from '../../../libs/outbox/src/core/manual-changes/manual-change.js';
 import type {
   DeadLetter,
@@ -19,7 +20,8 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
     const availableAt = this.queue.clock();
     const redrives = letters.length > 0 ? this.queue.nextOperation() : 0;
     for (const letter of letters) {
-      Object.assign(letter, { status: 'pending', attempts: 0, redrives, availableAt });
+      const token = letter.lastError === REAPED_ERROR ? letter.token : 0;
+      Object.assign(letter, { status: 'pending', attempts: 0, redrives, availableAt, token, lastError: undefined });
       Object.assign(letter, { redrivenAt: availableAt, failedAt: undefined, awaitsReceiver: false });
     }
     return changedIn(letters);

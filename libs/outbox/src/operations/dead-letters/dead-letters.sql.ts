@@ -1,5 +1,6 @@
 import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { REAPED_ERROR } from '../../core/dispatch/store/claim-deliveries.sql.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
@@ -93,7 +94,8 @@ where d.id = $1 and d.status = ${DEAD}`;
 /**
  * Queues the oldest `limit` dead letters again, due after `delayMs` and `spacingMs` apart. A delivery that was blocking, or
  * is not due at once, blocks its aggregate until it is claimed. Each counts as never claimed, so that a claim's search for a
- * running delivery can end at it (docs/contributing/decisions/0014). Locks those rows. Returns one row for each destination.
+ * running delivery can end at it (docs/contributing/decisions/0014). A reaped one keeps its token, because its call may still
+ * succeed. Locks those rows. Returns one row for each destination.
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
   const p = REDRIVE_DEAD.placeholders;
@@ -104,7 +106,8 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
 ), changed as (
   update ${names.delivery} d
   set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
-    lease_version = 0, is_checked = false, last_error = null, available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
+    lease_version = case when d.last_error = '${REAPED_ERROR}' then d.lease_version else 0 end, is_checked = false, last_error = null,
+    available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
     holds_key = d.holds_key or (d.lane is not null and n.wait_ms > 0),
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     allows_out_of_order = d.allows_out_of_order or ${p.allowOutOfOrder}, history = ${withRedrive(p.actor)}

@@ -16,7 +16,7 @@ import { archiveDiscarded, DISCARDED_COLUMNS } from '../archive-discarded.sql.js
 const BATCH = { destination: 'text', operation: 'int' } as const;
 
 export const RETIRE_SCHEDULED = namedParameters({ ...BATCH, ids: 'uuid[]', actor: 'text', reason: 'text' });
-export const RETIRE_QUEUED = namedParameters({ ...BATCH, ids: 'bigint[]' });
+export const RETIRE_QUEUED = namedParameters({ ...BATCH, ids: 'bigint[]', eventIds: 'uuid[]' });
 
 const IS_LEASED = 'coalesce(d.lease_until >= now(), false)';
 
@@ -81,12 +81,12 @@ export function retireScheduledSql(names: OutboxNames): string {
 select count(*)::int as scheduled from locked`;
 }
 
-/** Archives the undelivered deliveries `ids` as discarded, by primary key. Skips leased and locked ones. One row. */
+/** Archives the undelivered deliveries `ids`, and those of the events `eventIds`, as discarded. Uses the primary key and `…_event`. Skips leased and locked ones. One row. */
 export function retireQueuedSql(names: OutboxNames): string {
   const p = RETIRE_QUEUED.placeholders;
   return `with locked as materialized (
   select d.id, d.status from ${names.delivery} d
-  where d.id = any (${p.ids}) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
+  where (d.id = any (${p.ids}) or d.event_id = any (${p.eventIds})) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
   for update skip locked
 ), removed as (
   delete from ${names.delivery} d where id = any (array(select id from locked))

@@ -82,8 +82,15 @@ export class Retirement {
       const [row] = (await client.query(sql.retireScheduledSql(names), values)).rows;
       removed.scheduled += Number(row?.scheduled);
     }
-    for (const ids of batchesOf(deliveryIds)) {
-      const [row] = (await client.query(sql.retireQueuedSql(names), sql.RETIRE_QUEUED.values({ ...batch, ids }))).rows;
+    // A scheduled event of the plan may have become due. It is then newer than the planned deliveries, so it goes first.
+    const becameDue = removed.scheduled < scheduledIds.length ? scheduledIds : [];
+    const selections = [
+      ...[...batchesOf(becameDue)].map((eventIds) => ({ ids: [], eventIds })),
+      ...[...batchesOf(deliveryIds)].map((ids) => ({ ids, eventIds: [] })),
+    ];
+    for (const selection of selections) {
+      const values = sql.RETIRE_QUEUED.values({ ...batch, ...selection });
+      const [row] = (await client.query(sql.retireQueuedSql(names), values)).rows;
       removed.pending += Number(row?.pending);
       removed.dead += Number(row?.dead);
     }

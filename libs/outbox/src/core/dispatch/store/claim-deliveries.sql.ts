@@ -26,7 +26,7 @@ import { IS_READY, IS_UNORDERED, withFailedAttempt } from './delivery-expression
 import { TIMEOUT_PHRASE } from './delivery-store.js';
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
-const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
+export const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 /**
  * After this many crashes beyond `maxAttempts`, the claim itself marks the delivery as isolated, because loading the
  * delivery may be what crashes the process.

@@ -27,7 +27,8 @@ export function retryEarlySql(names: OutboxNames): string {
   const p = RETRY_EARLY.placeholders;
   return `with made_due as (
   update ${names.delivery} d
-  set available_at = greatest(least(now(), ${timeOfMs(p.dueAtMs)}), ${earliestRetry(p.attemptTimesMs)}, ${RETRY_AFTER})
+  set available_at = least(d.available_at,
+    greatest(least(now(), ${timeOfMs(p.dueAtMs)}), ${earliestRetry(p.attemptTimesMs)}, ${RETRY_AFTER}))
   where id = any (array(select d.id ${waiting(names, p.destination)}
       and d.receiver >= ${p.receiver} and d.receiver <= ${p.receiver} and d.id > ${p.afterId}
       and ${earliestRetry(p.attemptTimesMs)} < d.available_at
