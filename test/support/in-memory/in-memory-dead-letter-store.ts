@@ -20,6 +20,7 @@ export class InMemoryDeadLetterStore implements DeadLetterStore {
     const availableAt = this.queue.clock();
     const redrives = letters.length > 0 ? this.queue.nextOperation() : 0;
     for (const letter of letters) {
+      this.queue.checked.delete(letter.id);
       const token = letter.lastError === REAPED_ERROR ? letter.token : 0;
       Object.assign(letter, { status: 'pending', attempts: 0, redrives, availableAt, token, lastError: undefined });
       Object.assign(letter, { redrivenAt: availableAt, failedAt: undefined, awaitsReceiver: false });
