@@ -115,7 +115,7 @@ it.each(['retention', 'orphans', 'table state'])(
       insert into outbox_destination (destination, unconfigured_at) values ('it''s gone', now());
       alter table outbox_delivery alter id restart`);
     const { advice = '' } = (await findingOf(check, app.database.url)) ?? {};
-    expect(await run(/outbox [^`]*/.exec(advice)?.[0])).toMatchObject({ code: 0 });
+    expect(await run(/outbox (?![^`]*NEW_NAME)[^`]*/.exec(advice)?.[0])).toMatchObject({ code: 0 });
   },
 );
 

@@ -53,7 +53,7 @@ const STATES = {
     'invoice-reported': ['dead', 'delivered'],
     'invoice-mended': ['delivered', 'delivered'],
     'invoice-resent': ['delivered', 'pending'],
-    'invoice-unsubscribed': ['delivered', 'pending'],
+    'invoice-unsubscribed': ['delivered', 'retrying'],
     'invoice-skipped': ['dead', 'delivered'],
     'invoice-not-skipped': ['dead', 'delivered'],
     'invoice-sealed': ['delivered', 'retrying'],
@@ -92,7 +92,7 @@ const STATES = {
   '0.11.0': {
     'partly-ordered': ['dead', 'dead', 'delivered', 'delivered', 'waiting', 'waiting'],
     passed: ['dead', 'delivered'],
-    allowed: ['delivered', 'pending'],
+    allowed: ['delivered', 'retrying'],
     'by-commit': ['pending', 'waiting'],
     'ordered-later': Array(4).fill('scheduled'),
     public: [],

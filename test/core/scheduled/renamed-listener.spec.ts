@@ -89,10 +89,10 @@ it('the steps of the manual after a plain rename also move dead letters and sche
   await run('pause', 'mail');
   await run('dead-letters', 'redrive', '--destination', 'mail');
   await run('backfill', 'reminder', '--replaces', 'mail');
+  await run('resume', 'reminder');
   await query('update outbox_event_scheduled set due_at = now()');
   await drain();
   await run('backfill', 'reminder', '--replaces', 'mail');
-  await run('resume', 'reminder');
   await run('retire', 'mail');
   await drain();
   expect(app.get(Reminder).seen).toEqual(['lamp', 'sofa']);
