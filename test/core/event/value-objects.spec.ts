@@ -456,6 +456,24 @@ it('an emit does not run a getter of public fields on the emitted object', async
   expect(cart.prices).toEqual([3, 1, 2]);
 });
 
+it('a circular value that toJSON() omits does not fail the emit of a class with a getter', async () => {
+  class Page {
+    title = 'Home';
+    menu: { parent?: object } = {};
+
+    get slug() {
+      return this.title.toLowerCase();
+    }
+
+    toJSON() {
+      return { title: this.title };
+    }
+  }
+  const page = new Page();
+  page.menu.parent = page.menu;
+  expect(await deliver(eventWith(page, [Type(() => Page)]))).toMatchObject({ value: { title: 'Home' } });
+});
+
 it('the id of an envelope does not count as the aggregate id, but a converted one does', async () => {
   const eventOf = (toJSON: (id: string) => object) => {
     @OutboxEvent('paid', { aggregate: 'order' })

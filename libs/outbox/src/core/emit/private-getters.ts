@@ -25,10 +25,16 @@ export function privateGettersOf(sent: JsonObject, received: JsonObject): readon
 }
 
 /** Copies the lists and plain objects in a value. Instances are shared, because a copy would lack their private state. */
-function copyOfFields(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(copyOfFields);
-  if (!isPlainObject(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyOfFields(member)]));
+function copyOfFields(value: unknown, copies = new Map<object, object>()): unknown {
+  if (!Array.isArray(value) && !isPlainObject(value)) return value;
+  const known = copies.get(value);
+  if (known !== undefined) return known;
+  const copy = Array.isArray(value) ? [] : {};
+  copies.set(value, copy);
+  return Object.assign(
+    copy,
+    Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyOfFields(member, copies)])),
+  );
 }
 
 /** A getter may need a field that this event does not have, so its error is a result like any other. */
