@@ -1,6 +1,5 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { membersOf, silentlyLostMember } from '../event/class-members.js';
-import type { Journey } from '../event/date-marks.js';
 import { aggregateIdProperty, type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
 import { isComposite, isInstance, isObject, type JsonObject, jsonOf } from '../event/json.js';
 import { isFieldOf } from '../event/validation/declared-fields.js';
@@ -8,6 +7,13 @@ import { hasRules, hasTransform, isExcluded, isHiddenByExpose, mayConvert } from
 import { InvalidEventError } from '../support/errors.js';
 import { privateGettersOf, readGetter } from './private-getters.js';
 import { changedPaths } from './repeated-transform.js';
+
+/** One value as it is emitted, stored, and given to a listener. */
+interface Journey<Value = unknown> {
+  readonly sent: Value;
+  readonly stored: unknown;
+  readonly received: Value;
+}
 
 /** What has produced a received value: the JSON with `@Type()`, the field's `@Transform()`, or that of an outer field. */
 type Maker = 'json' | 'transform' | 'outer transform';

@@ -11,13 +11,6 @@ export interface DateMarks {
   readonly paths: readonly DatePath[];
 }
 
-/** One value as it is emitted, stored, and given to a listener. */
-export interface Journey<Value = unknown> {
-  readonly sent: Value;
-  readonly stored: unknown;
-  readonly received: Value;
-}
-
 type Slot = readonly [holder: object, key: string | number, text: string];
 
 /** What `Date.prototype.toJSON()` returns. */

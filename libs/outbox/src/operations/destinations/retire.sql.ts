@@ -12,13 +12,12 @@ import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { archiveDiscarded, DISCARDED_COLUMNS } from '../archive-discarded.sql.js';
+import { IS_IN_FLIGHT } from '../delivery-state.sql.js';
 
 const BATCH = { destination: 'text', operation: 'int' } as const;
 
 export const RETIRE_SCHEDULED = namedParameters({ ...BATCH, ids: 'uuid[]', actor: 'text', reason: 'text' });
 export const RETIRE_QUEUED = namedParameters({ ...BATCH, ids: 'bigint[]', eventIds: 'uuid[]' });
-
-const IS_LEASED = 'coalesce(d.lease_until >= now(), false)';
 
 /**
  * One row: what the queue has for destination $1, what the WAL relay may still add, and whether a dispatcher may have the
@@ -26,10 +25,10 @@ const IS_LEASED = 'coalesce(d.lease_until >= now(), false)';
  * its followers to a running dispatcher. Reads the queue, and the log only in WAL mode. Locks nothing.
  */
 export function countQueuedSql(names: OutboxNames): string {
-  return `select count(*) filter (where d.status = ${PENDING} and not ${IS_LEASED})::int as pending,
-  count(*) filter (where d.status = ${PENDING} and ${IS_LEASED})::int as in_flight,
+  return `select count(*) filter (where d.status = ${PENDING} and not ${IS_IN_FLIGHT})::int as pending,
+  count(*) filter (where d.status = ${PENDING} and ${IS_IN_FLIGHT})::int as in_flight,
   count(*) filter (where d.status = ${DEAD})::int as dead,
-  string_agg(d.id::text, ',' order by d.id desc) filter (where d.status = ${DEAD} or d.status = ${PENDING} and not ${IS_LEASED}) as ids,
+  string_agg(d.id::text, ',' order by d.id desc) filter (where d.status = ${DEAD} or d.status = ${PENDING} and not ${IS_IN_FLIGHT}) as ids,
   (select count(*)::int from ${names.event} e
     where ${mayBeUnread(names)} and $1::text = any (e.destinations) and ${isUnread(names, 'e')}
       and not exists (select from ${names.delivery} q where q.event_id = e.id and q.destination = $1)
@@ -86,7 +85,7 @@ export function retireQueuedSql(names: OutboxNames): string {
   const p = RETIRE_QUEUED.placeholders;
   return `with locked as materialized (
   select d.id, d.status from ${names.delivery} d
-  where (d.id = any (${p.ids}) or d.event_id = any (${p.eventIds})) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_LEASED}
+  where (d.id = any (${p.ids}) or d.event_id = any (${p.eventIds})) and d.destination = ${p.destination} and d.status <> ${DONE} and not ${IS_IN_FLIGHT}
   for update skip locked
 ), removed as (
   delete from ${names.delivery} d where id = any (array(select id from locked))
