@@ -5,7 +5,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import ts from 'typescript';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { lazySource } from '../../libs/outbox/src/core/inbox/discovery/describe-handler.js';
-import { within } from '../../libs/outbox/src/core/support/timing.js';
+import { within } from '../../libs/outbox/src/core/support/deadline.js';
 import { parseTarget } from '../../libs/outbox/src/http/transport/address-policy.js';
 import { HttpTransport, TargetRefusedError } from '../../libs/outbox/src/http/transport/index.js';
 import {

@@ -119,7 +119,7 @@ describe('the warning about an idle transaction', () => {
   const { start, logs } = useApplications();
   afterEach(() => void vi.useRealTimers());
 
-  /** Fires the interval timers that are due in that time, outside the listener's context. */
+  /** Fires the timers that are due in that time, outside the listener's context. */
   const passSeconds = AsyncResource.bind((seconds: number) => void vi.advanceTimersByTime(seconds * 1000));
 
   async function warningsAfter(work: (manager: EntityManager) => unknown, events = 1): Promise<string[]> {
@@ -132,8 +132,8 @@ describe('the warning about an idle transaction', () => {
     }
     const app = await start({ outbox: automatic(), providers: [Invoices] });
     await sell(app, events);
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-    expect(await drain(app)).toMatchObject({ delivered: events, left: [] });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    expect(await drain(app, { timeoutMs: 60_000 })).toMatchObject({ delivered: events, left: [] });
     passSeconds(5);
     return logs.filter((line) => line.includes('idle'));
   }
@@ -168,7 +168,7 @@ describe('the warning about an idle transaction', () => {
     mail.work = () => passSeconds(6);
     const app = await start({ outbox: automatic(), providers: [mail.provider] });
     await sell(app);
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
     expect(await drain(app)).toMatchObject({ delivered: 1 });
     expect(logs.filter((line) => line.includes('idle'))).toEqual([]);
   });

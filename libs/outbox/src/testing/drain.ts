@@ -2,9 +2,10 @@ import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
 import { addSummaries, type DispatchSummary } from '../core/dispatch/dispatch-summary.js';
 import { runDetached } from '../core/support/background.js';
+import { resolvesWithin } from '../core/support/deadline.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { checkOptions, type OptionNames } from '../core/support/options.js';
-import { resolvesWithin, waitFor } from '../core/support/timing.js';
+import { waitFor } from '../core/support/timing.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 import type { UnfinishedDelivery } from './test-store.js';
 

@@ -1,9 +1,10 @@
 import { type JobsOptions, Queue } from 'bullmq';
 import { isolated } from '../../core/support/background.js';
+import { withDeadline } from '../../core/support/deadline.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { checkOptions, type OptionNames } from '../../core/support/options.js';
-import { untilAborted, withDeadline } from '../../core/support/timing.js';
+import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
   delivered,

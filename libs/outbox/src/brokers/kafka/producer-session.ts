@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { withDeadline } from '../../core/support/deadline.js';
 import { ConfigurationError, DeliveryError } from '../../core/support/errors.js';
-import { withDeadline } from '../../core/support/timing.js';
 import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';
 import { groupByKey, type KafkaRecord, toTopicMessages } from './kafka-record.js';
 

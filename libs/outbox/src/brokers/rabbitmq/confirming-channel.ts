@@ -1,5 +1,5 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
-import { resolvesWithin, within } from '../../core/support/timing.js';
+import { resolvesWithin, within } from '../../core/support/deadline.js';
 import { explainConnectFailure } from './connect-failure.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 

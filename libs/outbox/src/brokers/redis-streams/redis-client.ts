@@ -1,7 +1,7 @@
 import { type Cluster, type Redis, ReplyError } from 'ioredis';
+import { withDeadline } from '../../core/support/deadline.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { withDeadline } from '../../core/support/timing.js';
 import {
   delivered,
   held,

@@ -1,4 +1,6 @@
 import { Logger } from '@nestjs/common';
+import { inCurrentContext } from '../support/background.js';
+import { Deadline } from '../support/deadline.js';
 import { logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
 
@@ -55,12 +57,13 @@ export class ConsumerHealth {
   /** Reports the handler as stalled after `stalledAfterMs`, until the returned function is called. */
   watchForStall(handler: string): () => void {
     const stall = { handler };
-    const timer = setTimeout(() => {
+    const report = inCurrentContext(() => {
       this.stalls.add(stall);
       this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
-    }, this.stalledAfterMs).unref();
+    });
+    const deadline = new Deadline(this.stalledAfterMs, report);
     return () => {
-      clearTimeout(timer);
+      deadline.cancel();
       this.stalls.delete(stall);
     };
   }

@@ -1,7 +1,7 @@
 import type { HandlerSlots } from '../event/handlers.js';
 import { runDetached } from '../support/background.js';
 import { LongRunLimiter, type SlotRelease } from '../support/long-run-limiter.js';
-import { monotonicMs } from '../support/timing.js';
+import { monotonicMs, onAbort } from '../support/timing.js';
 
 /** A call that has run this long no longer keeps another consumer from starting. */
 const SLOW_MS = 50;
@@ -48,12 +48,12 @@ export class ListenerSlots implements HandlerSlots {
     return new Promise((resolve) => {
       const leave = (): void => {
         waiting.delete(leave);
-        signal.removeEventListener('abort', leave);
+        stopListening();
         resolve(signal.aborted ? undefined : this.occupy(consumer));
       };
+      const stopListening = onAbort(signal, leave);
       waiting.add(leave);
       this.admit();
-      if (waiting.has(leave)) signal.addEventListener('abort', leave);
     });
   }
 

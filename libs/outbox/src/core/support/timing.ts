@@ -1,5 +1,4 @@
 import { performance as nodePerformance } from 'node:perf_hooks';
-import { ConnectionError } from './errors.js';
 
 /** A monotonic clock, for deadlines and durations within this process. */
 export function monotonicMs(): number {
@@ -55,57 +54,25 @@ export function whenSettled<T>(work: Promise<T>, callback: () => void): Promise<
   );
 }
 
+const abortCallbacks = new WeakMap<AbortSignal, Set<() => void>>();
+
 /**
- * Settles as `work` does, or rejects with a ConnectionError after `ms` or when `signal` aborts. It does not cancel
- * `work`, and ignores a late result.
+ * Calls back when a long-lived signal aborts. The callbacks share one listener, because Node searches all listeners of a
+ * signal to add or remove one.
+ *
+ * @returns a function that removes the callback.
  */
-export function within<T>(ms: number, message: string, work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const giveUp = (): void => {
-      forget();
-      reject(new ConnectionError(message));
-    };
-    const timer = setTimeout(giveUp, ms);
-    const forget = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', giveUp);
-    };
-    signal.addEventListener('abort', giveUp, { once: true });
-    if (signal.aborted) giveUp();
-    whenSettled(work, forget).then(resolve, reject);
-  });
-}
-
-/** Waits at most `ms` for `work`, which continues regardless. Returns whether it resolved in time. */
-export function resolvesWithin(
-  ms: number,
-  work: Promise<unknown>,
-  options?: { readonly ref?: boolean },
-): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(resolve, ms, false);
-    if (options?.ref === false) timer.unref();
-    work.then(
-      () => {
-        clearTimeout(timer);
-        resolve(true);
-      },
-      (error: unknown) => {
-        clearTimeout(timer);
-        reject(error);
-      },
-    );
-  });
-}
-
-/** Settles as `work` does, or rejects after `timeoutMs` or when `signal` aborts. The caller cancels the work. */
-export function withDeadline<T>(
-  peer: string,
-  timeoutMs: number,
-  work: Promise<T>,
-  signal: AbortSignal = new AbortController().signal,
-): Promise<T> {
-  return within(timeoutMs, `${peer} did not respond within ${timeoutMs} ms.`, work, signal);
+export function onAbort(signal: AbortSignal, callback: () => void): () => void {
+  const known = abortCallbacks.get(signal);
+  const callbacks = known ?? new Set();
+  if (known === undefined) {
+    abortCallbacks.set(signal, callbacks);
+    signal.addEventListener('abort', () => {
+      for (const waiting of callbacks) waiting();
+    });
+  }
+  callbacks.add(callback);
+  return () => callbacks.delete(callback);
 }
 
 /** Settles as `work` does, or resolves with `otherwise()` as soon as `signal` aborts. It does not cancel `work`. */

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { resolvesWithin, whenSettled } from '../support/timing.js';
+import { resolvesWithin } from '../support/deadline.js';
+import { whenSettled } from '../support/timing.js';
 import type { Opener } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
 import { type CommitProof, commitProofFor, rollbackErrorOf } from './connection/commit-proof.js';

@@ -1,6 +1,7 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { DataSourceClient } from '../../core/database/application-clients.js';
-import { monotonicMs, resolvesWithin } from '../../core/support/timing.js';
+import { resolvesWithin } from '../../core/support/deadline.js';
+import { monotonicMs } from '../../core/support/timing.js';
 import type {
   BacklogFigures,
   OutboxTelemetry,

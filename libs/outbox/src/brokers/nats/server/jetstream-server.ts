@@ -14,11 +14,12 @@ import {
 } from '@nats-io/jetstream';
 import { errors, millis, type NatsConnection, nanos } from '@nats-io/transport-node';
 import type { LoggerService } from '@nestjs/common';
+import { withDeadline } from '../../../core/support/deadline.js';
 import { ConfigurationError, DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { checkOptions, requireWhole } from '../../../core/support/options.js';
-import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
+import { monotonicMs, waitFor } from '../../../core/support/timing.js';
 import { ActiveConsumer, requireActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts, type WildcardSyntax } from '../../shared/message-server/message-server.js';

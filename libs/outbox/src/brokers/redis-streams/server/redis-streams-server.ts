@@ -1,8 +1,9 @@
 import { type Cluster, Command, type Redis } from 'ioredis';
+import { withDeadline } from '../../../core/support/deadline.js';
 import { groupBy } from '../../../core/support/group-by.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { waitFor, withDeadline } from '../../../core/support/timing.js';
+import { waitFor } from '../../../core/support/timing.js';
 import { ActiveConsumer, type ConsumerLease } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts } from '../../shared/message-server/message-server.js';

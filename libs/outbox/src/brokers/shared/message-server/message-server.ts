@@ -3,11 +3,12 @@ import { type CustomTransportStrategy, type MessageHandler, Server } from '@nest
 import { lastValueFrom } from 'rxjs';
 import { peekJson } from '../../../core/event/json.js';
 import { runDetached } from '../../../core/support/background.js';
+import { withDeadline } from '../../../core/support/deadline.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { LinkedSignal } from '../../../core/support/linked-signal.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { untilAborted, withDeadline } from '../../../core/support/timing.js';
+import { untilAborted } from '../../../core/support/timing.js';
 import { declaredType } from '../../../formats/declared-type.js';
 import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';

@@ -1,7 +1,8 @@
 import { runDetached } from '../../../core/support/background.js';
+import { resolvesWithin, withDeadline } from '../../../core/support/deadline.js';
 import { ConnectionError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
-import { resolvesWithin, untilAborted, withDeadline } from '../../../core/support/timing.js';
+import { untilAborted } from '../../../core/support/timing.js';
 import { held, type PublishOutcome, type Retry, withCause } from '../../../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../../../core/transport/transport.js';
 

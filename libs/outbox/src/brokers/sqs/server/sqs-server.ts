@@ -5,9 +5,9 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
+import { withDeadline } from '../../../core/support/deadline.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { checkOptions, type OptionNames, requireWhole } from '../../../core/support/options.js';
-import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import {

@@ -3,10 +3,11 @@ import { maskText, sensitiveValues } from '../../event/sensitive.js';
 import { addValuesToMask, UNMARKED_PAYLOADS, valuesToMask } from '../../event/values-to-mask.js';
 import { abandon, abandonRunningWork, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
+import { within } from '../../support/deadline.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeErrorInDetail } from '../../support/log-text.js';
 import type { SlotRelease } from '../../support/long-run-limiter.js';
-import { waitFor, within } from '../../support/timing.js';
+import { onAbort, waitFor } from '../../support/timing.js';
 import { withoutUrlPaths } from '../../support/url-paths.js';
 import {
   delivered,
@@ -288,12 +289,12 @@ async function callTransport(
     else cutOff.addEventListener('abort', onCutOff, { once: true });
   };
   timers.push(setTimeout(onTimeout, timeout.ms));
-  lease.addEventListener('abort', onInterruption, { once: true });
+  const stopListening = onAbort(lease, onInterruption);
   if (lease.aborted) onInterruption();
   void publish(destination.transport, events, call.signal).then(end);
   const callOutcomes = await ended;
   for (const timer of timers) clearTimeout(timer);
-  lease.removeEventListener('abort', onInterruption);
+  stopListening();
   if (lease.aborted) cutOff.removeEventListener('abort', onCutOff);
   if (hasTimedOut) return callOutcomes.map(timedOut);
   return lease.aborted && !(lease.reason instanceof LeaseLost) ? callOutcomes.map(withoutAttempt) : callOutcomes;

@@ -1,6 +1,7 @@
 import { runIsolated } from '../../support/background.js';
+import { within } from '../../support/deadline.js';
 import { storableText } from '../../support/log-text.js';
-import { halfJitterMs, within } from '../../support/timing.js';
+import { halfJitterMs } from '../../support/timing.js';
 import { held, type PublishOutcome } from '../../transport/publish-outcome.js';
 import type { Endpoint, OutgoingEvent } from '../../transport/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';

@@ -4,11 +4,12 @@ import type { DataSource } from 'typeorm';
 import type { SqlClient } from '../../database/sql.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
+import { resolvesWithin, within } from '../../support/deadline.js';
 import { detectPooler, type PostgresConnection } from '../../support/detect-pooler.js';
 import { ConnectionError } from '../../support/errors.js';
 import { destroyedError, onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
-import { halfJitterMs, type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
+import { halfJitterMs, type Random, systemRandom, waitFor } from '../../support/timing.js';
 
 export interface WakeUpListenerEvents {
   /** Receives a notification's payload, or undefined after connecting, when notifications may have been missed. */

@@ -6,8 +6,9 @@ import type { SqlClient } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../../database/wake-up-channel.js';
 import { LocalNotifier } from '../../support/background.js';
+import { resolvesWithin } from '../../support/deadline.js';
 import { describeError, logLine } from '../../support/log-text.js';
-import { resolvesWithin, waitFor } from '../../support/timing.js';
+import { waitFor } from '../../support/timing.js';
 import { WakeUpListener } from './wake-up-listener.js';
 
 export interface WakeUpParts {

@@ -1,5 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { inCurrentContext } from '../../support/background.js';
+import { Deadline } from '../../support/deadline.js';
 import { whenSettled } from '../../support/timing.js';
 import { statementActivityOf } from '../../transaction/outer-transaction.js';
 
@@ -16,12 +18,14 @@ export class IdleTransactionWatch {
     if (activity === undefined) return call();
     let seen = activity.sent;
     let idleChecks = 0;
-    const timer = setInterval(() => {
+    const check = inCurrentContext(() => {
+      nextCheck = new Deadline(CHECK_EVERY_MS, check);
       idleChecks = activity.isBusy || activity.sent !== seen ? 0 : idleChecks + 1;
       seen = activity.sent;
       if (idleChecks === IDLE_CHECKS) this.report(listener);
-    }, CHECK_EVERY_MS).unref();
-    return whenSettled(call(), () => clearInterval(timer));
+    });
+    let nextCheck = new Deadline(CHECK_EVERY_MS, check);
+    return whenSettled(call(), () => nextCheck.cancel());
   }
 
   private report(listener: string): void {

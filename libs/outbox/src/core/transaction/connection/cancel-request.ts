@@ -1,5 +1,5 @@
 import { UnfinishedWork } from '../../support/background.js';
-import { resolvesWithin } from '../../support/timing.js';
+import { resolvesWithin } from '../../support/deadline.js';
 import { clientBeside, type PgClient, type PgPool } from './pg-client.js';
 
 const LONGEST_WAIT_MS = 5000;

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { resolvesWithin } from '../../support/deadline.js';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
-import { resolvesWithin } from '../../support/timing.js';
 import { borrowerOf, type ReserveUse } from './borrowers.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';

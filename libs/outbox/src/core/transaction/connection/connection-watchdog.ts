@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { Deadline, resolvesWithin } from '../../support/deadline.js';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
-import { resolvesWithin } from '../../support/timing.js';
 import { cancelAndClose, requestCancel } from './cancel-request.js';
 import { ConnectionState, discardIfReadOnly } from './connection-state.js';
 import {
@@ -35,7 +35,7 @@ export const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
  * Fails the runner's statements if its connection goes silent, until `stop()`. A fixed timeout would also fail slow
- * statements, so the watchdog asks the server what the backend is doing. Until then it costs one timer.
+ * statements, so the watchdog asks the server what the backend is doing.
  *
  * @param lockLimitMs how long a statement may wait for a lock; never less than the database timeout.
  */
@@ -67,7 +67,7 @@ interface Watched {
 }
 
 class Watchdog {
-  private readonly timer: NodeJS.Timeout;
+  private nextCheck: Deadline;
   private readonly intervalMs: number;
   private bytes = -1;
   private silentMs = 0;
@@ -80,15 +80,16 @@ class Watchdog {
     private readonly lockLimitMs: number,
   ) {
     this.intervalMs = Math.ceil(timeoutMs / CHECKS_PER_TIMEOUT);
-    this.timer = setInterval(() => this.check(), this.intervalMs).unref();
+    this.nextCheck = new Deadline(this.intervalMs, () => this.check());
   }
 
   stop(): void {
     this.isStopped = true;
-    clearInterval(this.timer);
+    this.nextCheck.cancel();
   }
 
   private check(): void {
+    this.nextCheck = new Deadline(this.intervalMs, () => this.check());
     this.silentMs = this.isSilentSince(this.bytes) ? this.silentMs + this.intervalMs : 0;
     this.bytes = this.transferredBytes();
     if (this.silentMs === 0 || this.isProbing) return;

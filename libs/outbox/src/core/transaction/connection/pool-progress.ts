@@ -1,5 +1,5 @@
+import { resolvesWithin } from '../../support/deadline.js';
 import { DatabaseUnreachableError } from '../../support/errors.js';
-import { resolvesWithin } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import { isForwarded } from './reserve-pool.js';

@@ -1,5 +1,5 @@
+import { resolvesWithin } from '../../support/deadline.js';
 import { ConnectionError } from '../../support/errors.js';
-import { resolvesWithin } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
 import { bytesSentOn, type PgClient } from './pg-client.js';
 

@@ -1,8 +1,9 @@
 import type { DataSource } from 'typeorm';
+import { withDeadline } from '../../support/deadline.js';
 import { detectPooler, type PostgresConnection } from '../../support/detect-pooler.js';
 import { onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
-import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
+import { untilAborted, waitFor } from '../../support/timing.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import { hasState } from './pg-client.js';

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { resolvesWithin } from '../../support/timing.js';
+import { resolvesWithin } from '../../support/deadline.js';
 import { hasState, IN_FAILED_TRANSACTION } from '../connection/pg-client.js';
 import type { Savepoint } from '../scope/savepoint-stack.js';
 import { currentScopes, type Scope } from '../scope/scope.js';
