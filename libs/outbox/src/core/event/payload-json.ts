@@ -17,6 +17,8 @@ interface Copying {
   readonly name: string;
   readonly maxBytes: number;
   readonly ancestors: Set<object>;
+  /** The keys that lead to the value that is being copied. */
+  readonly keys: (string | number)[];
   /** The JSON of what has been copied has at least this size. */
   leastBytes: number;
 }
@@ -35,7 +37,7 @@ interface Copying {
  * @throws LimitExceededError above `maxBytes`, before much more than that has been copied.
  */
 export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payload'): PayloadJson {
-  const value = plainCopy(payload, name, '', { name, maxBytes, ancestors: new Set(), leastBytes: 0 });
+  const value = copyOrRefuse(payload, { name, maxBytes, ancestors: new Set(), keys: [], leastBytes: 0 });
   const text = JSON.stringify(value);
   if (text === undefined) throw new UnserializablePayloadError(name, 'undefined is not a JSON value. Emit an object.');
   const bytes = Buffer.byteLength(text, 'utf8');
@@ -46,7 +48,7 @@ export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payloa
 /** Like `toPayloadJson`, but refuses lone surrogates in values too, because a header can be an id. */
 export function toHeadersJson(headers: Readonly<Record<string, string>>, maxBytes: number): PayloadJson {
   const json = toPayloadJson(headers, maxBytes, 'headers');
-  for (const [name, value] of Object.entries(headers)) requireStorableText(value, pathOf('headers', name));
+  for (const [name, value] of Object.entries(headers)) requireStorableText(value, { name: 'headers', keys: [name] });
   return json;
 }
 
@@ -56,119 +58,122 @@ function countBytes(copying: Copying, bytes: number): void {
   if (leastBytes > maxBytes) throw new LimitExceededError(name, leastBytes, maxBytes, 'bytes or more');
 }
 
-function plainCopy(value: unknown, path: string, key: string, copying: Copying): unknown {
+function copyOrRefuse(payload: unknown, copying: Copying): unknown {
+  try {
+    return plainCopy(payload, copying);
+  } catch (error) {
+    if (error instanceof UnserializablePayloadError || error instanceof LimitExceededError) throw error;
+    throw new UnserializablePayloadError(pathOf(copying), 'reading the value threw an error. See the cause.', error);
+  }
+}
+
+function plainCopy(value: unknown, copying: Copying): unknown {
   countBytes(copying, typeof value === 'string' ? value.length + 1 : 1);
   switch (typeof value) {
     case 'string':
-      return requireStorableText(value.toWellFormed(), path);
+      return requireStorableText(value.toWellFormed(), copying);
     case 'number':
       if (!Number.isFinite(value))
-        throw new UnserializablePayloadError(path, `${value} would become null in JSON. Emit a finite number or null.`);
+        throw refusal(copying, `${value} would become null in JSON. Emit a finite number or null.`);
       return value;
     case 'boolean':
       return value;
     case 'undefined':
-      throw new UnserializablePayloadError(path, 'undefined would become null or vanish in JSON. Emit null.');
+      throw refusal(copying, 'undefined would become null or vanish in JSON. Emit null.');
     case 'bigint':
-      throw new UnserializablePayloadError(path, 'BigInt has no JSON form. Emit it as a string.');
+      throw refusal(copying, 'BigInt has no JSON form. Emit it as a string.');
     case 'object':
-      return value === null ? null : copyObject(value, path, key, copying);
+      return value === null ? null : copyObject(value, copying);
     default:
-      throw new UnserializablePayloadError(path, `a ${typeof value} has no JSON form. Remove it.`);
+      throw refusal(copying, `a ${typeof value} has no JSON form. Remove it.`);
   }
 }
 
-function copyObject(value: object, path: string, key: string, copying: Copying): unknown {
+function copyObject(value: object, copying: Copying): unknown {
   const { ancestors } = copying;
-  if (ancestors.has(value)) throw circularReference(path);
+  if (ancestors.has(value)) throw circularReference(copying);
   // The toJSON() of a Buffer allocates an array with an item for each byte.
   if (ArrayBuffer.isView(value) && value.byteLength > copying.maxBytes) countBytes(copying, value.byteLength);
   if (ancestors.size >= MAX_DEPTH)
     throw new UnserializablePayloadError(
-      `${path.slice(0, 100)}…`,
+      `${pathOf(copying).slice(0, 100)}…`,
       `nested deeper than ${MAX_DEPTH} levels. Flatten it.`,
     );
-  if (guarded(path, () => value instanceof Date && Number.isNaN(value.getTime()))) {
-    throw new UnserializablePayloadError(path, 'an invalid Date would become null in JSON. Emit a valid one or null.');
+  if (value instanceof Date && Number.isNaN(value.getTime())) {
+    throw refusal(copying, 'an invalid Date would become null in JSON. Emit a valid one or null.');
   }
   ancestors.add(value);
   try {
-    const toJson = readMember(value, 'toJSON', path);
-    if (typeof toJson === 'function') {
-      const replaced: unknown = guarded(path, () => toJson.call(value, key));
-      if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, path, key, copying);
-      if (replaced !== value && ancestors.has(replaced)) throw circularReference(path);
+    const { toJSON } = value as { toJSON?: unknown };
+    if (typeof toJSON === 'function') {
+      const replaced: unknown = toJSON.call(value, String(copying.keys.at(-1) ?? ''));
+      if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, copying);
+      if (replaced !== value && ancestors.has(replaced)) throw circularReference(copying);
       refuseExcluded(value, replaced);
       // Like JSON.stringify, call toJSON only once: it may return another instance of the same class.
-      return copyMembers(replaced, path, copying);
+      return copyMembers(replaced, copying);
     }
-    return copyMembers(value, path, copying);
+    return copyMembers(value, copying);
   } finally {
     ancestors.delete(value);
   }
 }
 
-function copyMembers(value: object, path: string, copying: Copying): unknown {
-  if (guarded(path, () => Array.isArray(value))) return copyItems(value as readonly unknown[], path, copying);
-  const kind = guarded(path, () => Object.prototype.toString.call(value));
+function copyMembers(value: object, copying: Copying): unknown {
+  if (Array.isArray(value)) return copyItems(value, copying);
+  const kind = Object.prototype.toString.call(value);
   if (kind !== '[object Object]') {
-    throw new UnserializablePayloadError(
-      path,
-      `${kind.slice(8, -1)} would lose its content in JSON. Emit plain objects and arrays.`,
-    );
+    throw refusal(copying, `${kind.slice(8, -1)} would lose its content in JSON. Emit plain objects and arrays.`);
   }
   const copy: Record<string, unknown> = {};
-  for (const key of guarded(path, () => Object.keys(value))) {
-    const memberPath = pathOf(path, key);
-    const member = readMember(value, key, memberPath);
-    if (member === undefined) continue;
-    countBytes(copying, key.length + 3);
-    requireStorableText(key, memberPath);
-    const copied = plainCopy(member, memberPath, key, copying);
-    // An assignment is faster, but it would call an inherited setter, such as that of "__proto__".
-    if (key in copy) Object.defineProperty(copy, key, { value: copied, enumerable: true });
-    else copy[key] = copied;
+  for (const key of Object.keys(value)) {
+    copying.keys.push(key);
+    const member = (value as Record<string, unknown>)[key];
+    if (member !== undefined) {
+      countBytes(copying, key.length + 3);
+      requireStorableText(key, copying);
+      const copied = plainCopy(member, copying);
+      // An assignment is faster, but it would call an inherited setter, such as that of "__proto__".
+      if (key in copy) Object.defineProperty(copy, key, { value: copied, enumerable: true });
+      else copy[key] = copied;
+    }
+    copying.keys.pop();
   }
   refuseExcluded(value, value);
   return copy;
 }
 
-function pathOf(parent: string, key: string): string {
-  return /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(key) ? `${parent}.${key}` : `${parent}[${JSON.stringify(key)}]`;
-}
-
-function copyItems(items: readonly unknown[], path: string, copying: Copying): unknown[] {
+function copyItems(items: readonly unknown[], copying: Copying): unknown[] {
   const copy: unknown[] = [];
   for (let index = 0; index < items.length; index += 1) {
-    const itemPath = `${path}[${index}]`;
-    copy.push(plainCopy(readMember(items, index, itemPath), itemPath, String(index), copying));
+    copying.keys.push(index);
+    copy.push(plainCopy(items[index], copying));
+    copying.keys.pop();
   }
   return copy;
 }
 
-function circularReference(path: string): UnserializablePayloadError {
-  return new UnserializablePayloadError(path, 'circular reference. Emit a tree of plain values.');
+type Place = Pick<Copying, 'name' | 'keys'>;
+
+function pathOf({ name, keys }: Place): string {
+  const steps = keys.map((key) =>
+    /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(String(key)) ? `.${key}` : `[${JSON.stringify(key)}]`,
+  );
+  return name + steps.join('');
 }
 
-function requireStorableText(text: string, path: string): string {
+function refusal(place: Place, reason: string): UnserializablePayloadError {
+  return new UnserializablePayloadError(pathOf(place), reason);
+}
+
+function circularReference(place: Place): UnserializablePayloadError {
+  return refusal(place, 'circular reference. Emit a tree of plain values.');
+}
+
+function requireStorableText(text: string, place: Place): string {
   if (text.includes('\u0000'))
-    throw new UnserializablePayloadError(path, 'contains the NUL character, which PostgreSQL cannot store. Remove it.');
+    throw refusal(place, 'contains the NUL character, which PostgreSQL cannot store. Remove it.');
   if (!text.isWellFormed())
-    throw new UnserializablePayloadError(
-      path,
-      'contains a lone surrogate, which is not valid Unicode. Use toWellFormed() on it.',
-    );
+    throw refusal(place, 'contains a lone surrogate, which is not valid Unicode. Use toWellFormed() on it.');
   return text;
-}
-
-function readMember(holder: object, key: string | number, path: string): unknown {
-  return guarded(path, () => (holder as Record<string | number, unknown>)[key]);
-}
-
-function guarded<T>(path: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw new UnserializablePayloadError(path, 'reading the value threw an error. See the cause.', error);
-  }
 }
