@@ -36,9 +36,14 @@ const DEFINITION = Symbol('nestjs-transactional-outbox:event');
 const DESCENDANTS = Symbol('nestjs-transactional-outbox:descendants');
 const AGGREGATE_ID = Symbol('nestjs-transactional-outbox:aggregate-id');
 
+/** What has been found in the metadata. Every emit reads it several times, and reflect-metadata is slow. */
+const knownDefinitions = new WeakMap<object, EventDefinition | undefined>();
+const knownAggregateIds = new WeakMap<object, string | symbol | undefined>();
+
 export function setEventDefinition(definition: EventDefinition): void {
   const { eventClass } = definition;
   Reflect.defineMetadata(DEFINITION, definition, eventClass);
+  knownDefinitions.delete(eventClass);
   for (
     let base = Object.getPrototypeOf(eventClass);
     base?.prototype !== undefined;
@@ -61,13 +66,17 @@ export function setAggregateIdProperty(prototype: object, property: string | sym
     );
   }
   Reflect.defineMetadata(AGGREGATE_ID, property, prototype);
+  knownAggregateIds.delete(prototype);
 }
 
 /** The class's own `@OutboxEvent` definition. A subclass does not inherit it. */
 export function findEventDefinition(eventClass: unknown): EventDefinition | undefined {
   // An object's "constructor" property need not be a class.
   if (typeof eventClass !== 'function') return undefined;
-  return Reflect.getOwnMetadata(DEFINITION, eventClass) as EventDefinition | undefined;
+  return (
+    knownDefinitions.get(eventClass) ??
+    remember(knownDefinitions, eventClass, Reflect.getOwnMetadata(DEFINITION, eventClass))
+  );
 }
 
 /** @throws ConfigurationError when the class has no `@OutboxEvent` or no `@AggregateId`. */
@@ -92,8 +101,16 @@ export function requireEventDefinition(eventClass: EventClass): EventDefinition 
 }
 
 /** Name of the property that carries `@AggregateId`, its own or an inherited one. */
-export function aggregateIdProperty(eventClass: EventClass): string | symbol | undefined {
-  return Reflect.getMetadata(AGGREGATE_ID, eventClass.prototype) as string | symbol | undefined;
+export function aggregateIdProperty({ prototype }: EventClass): string | symbol | undefined {
+  return (
+    knownAggregateIds.get(prototype) ??
+    remember(knownAggregateIds, prototype, Reflect.getMetadata(AGGREGATE_ID, prototype))
+  );
+}
+
+function remember<Value>(known: WeakMap<object, Value>, target: object, value: Value): Value {
+  known.set(target, value);
+  return value;
 }
 
 /** @throws ConfigurationError unless the steps lead to `version` without a gap. */

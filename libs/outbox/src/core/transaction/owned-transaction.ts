@@ -50,7 +50,14 @@ export async function runOwnTransaction<T>(
   let opened: TrackedTransaction | undefined;
   try {
     return await runExclusively(dataSource, async () => {
-      const root = await open(dataSource, isolation, options);
+      const { firstStatement, reserveUse } = options;
+      const runner = await checkOut(dataSource, {
+        begin: (fresh) => begin(dataSource, fresh, isolation, firstStatement),
+        isSecondConnection: () => holdsConnection(dataSource),
+        reserveUse,
+      });
+      const root = trackTransaction(dataSource, runner, { isOwned: true });
+      if (firstStatement?.result !== undefined) root.savepoint.noteWrite();
       root.call = options.call;
       opened = root.transaction;
       return runAndEnd(root, work);
@@ -60,24 +67,6 @@ export async function runOwnTransaction<T>(
     const callbacks = opened && runAfterRelease(opened);
     if (callbacks) await (signal ? untilAborted(callbacks, signal, () => undefined) : callbacks);
   }
-}
-
-async function open(
-  dataSource: DataSource,
-  isolation: IsolationLevel | undefined,
-  { firstStatement: first, reserveUse }: OwnTransactionOptions,
-): Promise<Scope> {
-  const runner = await checkOut(dataSource, {
-    begin: (fresh) => {
-      requireKnownRunner(dataSource, fresh);
-      return begin(fresh, isolation, first);
-    },
-    isSecondConnection: () => holdsConnection(dataSource),
-    reserveUse,
-  });
-  const root = trackTransaction(dataSource, runner, { isOwned: true });
-  if (first?.result !== undefined) root.savepoint.noteWrite();
-  return root;
 }
 
 async function runAndEnd<T>(root: Scope, work: (manager: EntityManager) => Promise<T>): Promise<T> {
@@ -117,10 +106,12 @@ async function commit(transaction: TrackedTransaction): Promise<void> {
 }
 
 async function begin(
+  dataSource: DataSource,
   runner: QueryRunner,
   isolation: IsolationLevel | undefined,
   first: FirstStatement | undefined,
 ): Promise<void> {
+  requireKnownRunner(dataSource, runner);
   if (runner.isTransactionActive && clientOf(runner) !== undefined) throw sharedRunnerError();
   const start = (): Promise<void> => runner.startTransaction(isolation);
   try {

@@ -259,6 +259,9 @@ export class TrackedTransaction implements Opener {
       if (undone === undefined) callbacks.add(listener.onCommit);
       else if (listener.onRollback !== undefined) callbacks.add(() => listener.onRollback?.(undone.cause));
     }
-    for (const callback of callbacks) outsideTransaction(() => setImmediate(callback));
+    if (callbacks.size === 0) return;
+    outsideTransaction(() => {
+      for (const callback of callbacks) setImmediate(callback);
+    });
   }
 }

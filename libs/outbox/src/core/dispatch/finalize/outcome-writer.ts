@@ -77,11 +77,13 @@ export class OutcomeWriter {
   get shouldFlush(): boolean {
     if (this.unwritten === 0) return false;
     if (this.flushAt <= monotonicMs()) return true;
-    const complete = [...this.claims].filter(
-      ({ finished, lease }) => finished.length === lease.claim.deliveries.length,
-    );
-    if (complete.length === this.claims.size || complete.some(({ endsChain }) => !endsChain)) return true;
-    return this.unwritten >= this.parts.destination.batchSize;
+    let complete = 0;
+    for (const { finished, lease, endsChain } of this.claims) {
+      if (finished.length !== lease.claim.deliveries.length) continue;
+      if (!endsChain) return true;
+      complete += 1;
+    }
+    return complete === this.claims.size || this.unwritten >= this.parts.destination.batchSize;
   }
 
   /** False while too many outcomes are unwritten, which limits the duplicates after a crash. */

@@ -45,13 +45,16 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   const prototype = basePrototypeOf(dataSource.manager);
   const builders = writingBuilderPrototypes(dataSource);
   const cacheHook = queryCacheHook(dataSource);
+  const onInstances = [
+    ...dataSourceHooks(dataSource, cacheHook),
+    cacheHook,
+    ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
+  ];
   const hooks = [
     ...managerHooks(prototype),
     ...builders.map((builder) => hook(builder, 'execute', executeInScope)),
-    ...dataSourceHooks(dataSource, cacheHook),
     hook(basePrototypeOf(dataSource), 'createQueryRunner', checkWritesOfRunner),
-    cacheHook,
-    ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
+    ...onInstances,
   ];
   let hadTransactional = hasTypeormTransactional(dataSource);
   function prepare(): void {
@@ -59,7 +62,8 @@ export function enlistDataSource(dataSource: DataSource): () => void {
     if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype);
     const wereReplaced = !hadTransactional && hasTypeormTransactional(dataSource);
     hadTransactional ||= wereReplaced;
-    for (const { install, restore } of hooks) (wereReplaced ? install : restore)();
+    if (wereReplaced) for (const { install } of hooks) install();
+    else for (const { restore } of onInstances) restore();
     connectTypeormTransactional(dataSource);
   }
   prepare();

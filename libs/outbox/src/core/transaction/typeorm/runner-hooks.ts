@@ -113,14 +113,14 @@ function route(
   );
 }
 
-async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknown> {
+function release(runner: QueryRunner, releaseRunner: Send): Promise<unknown> {
   const transaction = rootOf(runner)?.transaction;
-  if (!runner.isReleased && transaction?.mayLeakSessionLock) {
-    const unlock = (): Promise<unknown> =>
-      transaction.order.asCommand(() => runner.query('select pg_advisory_unlock_all()'));
-    await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
-  }
-  return releaseRunner();
+  if (runner.isReleased || !transaction?.mayLeakSessionLock) return releaseRunner();
+  const unlock = (): Promise<unknown> =>
+    transaction.order.asCommand(() => runner.query('select pg_advisory_unlock_all()'));
+  return withWatchdog(runner, unlock)
+    .catch((error: Error) => destroyConnection(runner, error))
+    .then(releaseRunner);
 }
 
 async function stream(runner: QueryRunner, openStream: Send, args: unknown[]): Promise<unknown> {
