@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { DiscardPolicy, jetstreamManager } from '@nats-io/jetstream';
 import { connect, nanos } from '@nats-io/transport-node';
-import type { Worker } from 'bullmq';
+import { Worker } from 'bullmq';
 import { findFreePort } from 'embedded-postgres-server';
 import { Redis } from 'ioredis';
 import type { OutboxRootOptions, Transport } from 'nestjs-transactional-outbox';
@@ -28,7 +29,8 @@ beforeAll(() => {
 afterAll(() => certificate.remove());
 afterEach(() => vi.unstubAllEnvs());
 
-const permissionsOf = (page: string): string => /```text\n(.*?)\n```/s.exec(sectionOf(page, 'Permissions'))?.[1] ?? '';
+const permissionsOf = (page: string, heading = 'Permissions'): string =>
+  /```text\n(.*?)\n```/s.exec(sectionOf(page, heading))?.[1] ?? '';
 
 /** Lets a test interrupt the connections to a broker. */
 async function useProxy(url: string): Promise<void> {
@@ -49,14 +51,15 @@ function loadWithTls<Exports>(page: string, heading: string, options = ''): Prom
   return importExample(exampleOf(page, 'TLS and login') + code);
 }
 
-async function loadSender(page: string): Promise<Transport> {
+async function loadSender(page: string, heading = 'Publishing'): Promise<Transport> {
   logIn('orders');
-  const example = await loadWithTls<{ outboxOptions: OutboxRootOptions; transport?: Transport; emails: Transport }>(
-    page,
-    'Publishing',
+  const { transport } = await loadWithTls<{ transport: Transport }>(page, heading);
+  const { outboxOptions } = await loadExample<{ outboxOptions(transport: Transport): OutboxRootOptions }>(
+    'transports/README.md',
+    'Transports',
   );
-  expect(() => resolveOptions(example.outboxOptions)).not.toThrow();
-  return closedAfterTest(example.transport ?? example.emails);
+  expect(() => resolveOptions(outboxOptions(transport))).not.toThrow();
+  return closedAfterTest(transport);
 }
 
 async function loadConsumer(page: string, options: string): Promise<MessageServer> {
@@ -114,7 +117,7 @@ describe.skipIf(mayLackNatsServer)('the NATS page', () => {
   );
 });
 
-describe.skipIf(mayLackRedisServer)('the Redis pages', () => {
+describe.skipIf(mayLackRedisServer)('the Redis page', () => {
   let broker: BrokerServer;
   let admin: Redis;
   let tlsPort: number;
@@ -160,17 +163,15 @@ describe.skipIf(mayLackRedisServer)('the Redis pages', () => {
   );
 
   it('BullMQ delivers with TLS and its permissions, despite outages', async () => {
-    const page = 'transports/bullmq.md';
-    await prepare(permissionsOf(page).split('\n'));
-    const transport = await loadSender(page);
+    const page = 'transports/redis-streams.md';
+    await prepare(permissionsOf(page, 'Login and permissions for BullMQ').split('\n'));
+    const transport = await loadSender(page, 'BullMQ');
     logIn('mailer');
-    const { redis } = await loadExample<{ redis: object }>(page, 'TLS and login');
-    const { startWorker } = await loadExample<{ startWorker(send: unknown, connection: object): Worker }>(
-      page,
-      'Consuming',
-    );
+    const connection = { url: String(process.env.REDIS_URL), tls: { ca: readFileSync(certificate.certFile) } };
     const send = vi.fn();
-    const worker = closedAfterTest(startWorker(send, redis));
+    const worker = closedAfterTest(new Worker('emails', (job) => send(job.data.id, job.data.data), { connection }));
+    // The outages below are expected.
+    worker.on('error', () => undefined);
     for (const payload of [1, 2]) {
       proxy.refuse(EVERYTHING);
       await new Promise((resolve) => worker.once('error', resolve));

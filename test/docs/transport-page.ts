@@ -2,14 +2,13 @@
 import 'order-events';
 import { inspect } from 'node:util';
 import type { MicroserviceOptions } from '@nestjs/microservices';
-import type { OutboxRootOptions, Transport } from 'nestjs-transactional-outbox';
+import type { Transport } from 'nestjs-transactional-outbox';
 import { expect, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../core/transport/transport-events.js';
 import { loadExample, sectionOf } from './load-example.js';
 
 interface Exports {
   readonly transport: Transport;
-  readonly outboxOptions: OutboxRootOptions;
   readonly consumer: MicroserviceOptions;
 }
 

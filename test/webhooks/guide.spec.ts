@@ -36,7 +36,7 @@ it("the guide's example starts, routes its event and refuses an internal URL", a
 describe('an event that has reached no endpoint', () => {
   const startApp = useWebhookApps();
   const step = (language: string) =>
-    blockOf('reference/webhooks.md', 'An event has reached no endpoint', language).replace('2027', '2020');
+    blockOf('guides/sending-webhooks.md', 'An event has reached no endpoint', language).replace('2027', '2020');
 
   it.each([false, true])("is sent by the guide's steps, which repeat no other, with batch: %s", async (batch) => {
     const { app, acme, pay, dispatch, query } = await startApp({ batch });

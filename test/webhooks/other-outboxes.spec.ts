@@ -73,7 +73,7 @@ describe('an application with its own schema', () => {
     }).initialize();
     await migrator.runMigrations().finally(() => migrator.destroy());
     await harness.endApplications();
-    await database.query(blockOf('reference/webhooks.md', 'Moving the endpoints to a schema', 'sql move'));
+    await database.query(blockOf('guides/sending-webhooks.md', 'Moving the endpoints to a schema', 'sql move'));
     await database.query('delete from public.outbox_webhook_endpoint');
 
     await drain(await start({ outbox: shop, webhooks: shop }));

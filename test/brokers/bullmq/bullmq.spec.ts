@@ -66,7 +66,10 @@ describe.skipIf(mayLackRedisServer)('BullmqTransport', () => {
 
   it('with the documented options, a retry after the job has completed does not run it again', async () => {
     vi.stubEnv('REDIS_URL', server.url);
-    const { emails } = await loadExample<{ emails: BullmqTransport }>('transports/bullmq.md', 'Publishing');
+    const { transport: emails } = await loadExample<{ transport: BullmqTransport }>(
+      'transports/redis-streams.md',
+      'BullMQ',
+    );
     const done: string[] = [];
     const worker = new Worker('emails', async () => undefined, { connection: client });
     worker.on('completed', (job) => done.push(job.data.id));

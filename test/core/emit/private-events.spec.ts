@@ -31,7 +31,7 @@ const MINUTE_MS = 60_000;
 
 const statement = (note: string): string =>
   String(
-    codeBlocks('sql').find((block) => block.place.startsWith('docs/guides/debezium.md') && block.note === note)?.text,
+    codeBlocks('sql').find((block) => /\/(debezium|upgrading)\.md:/.test(block.place) && block.note === note)?.text,
   );
 
 let server: LogicalServer;

@@ -1,8 +1,4 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { HttpTransport } from 'nestjs-transactional-outbox/http';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { codeBlocks, outputOf, pages, wordsOf } from '../pages.js';
 import { type Shop, startShop } from './shop.js';
@@ -24,12 +20,9 @@ const examples = codeBlocks('sh').flatMap((block) => {
 /** What has happened before the command of a section. */
 const PREPARATIONS: Record<string, (shop: Shop) => Promise<unknown>> = {
   [RECOVERY]: (shop) => shop.repairAndDeliver(),
-  'Audit log': (shop) => run(shop, "npx outbox pause mail --reason 'quota exceeded' --by on-call --yes"),
   // The replay would follow the newer events of the backlog, and warn about that.
   Replay: (shop) => run(shop, "npx outbox events discard --destination search --reason 'rebuilt' --yes"),
   'With another tool': ({ database }) => database.query('drop schema public cascade; create schema public'),
-  'Logical replication and blue/green upgrades': ({ database }) =>
-    database.query("select setval(pg_get_serial_sequence('outbox_delivery', 'id'), 1)"),
 };
 
 it('every output in the manual follows its command', () => {
@@ -39,7 +32,7 @@ it('every output in the manual follows its command', () => {
 
 it.each([...new Set(examples.map(({ story }) => story))])('%s shows what its commands print', async (name) => {
   const steps = examples.filter(({ story }) => story === name);
-  const shop = await startShop(steps[0]?.heading === 'Endpoints' ? await failingPartner() : {});
+  const shop = await startShop();
   for (const { heading, command, output } of steps) {
     await PREPARATIONS[heading]?.(shop);
     const { code, out, err } = await run(shop, command);
@@ -71,16 +64,4 @@ function withoutTimes(text: string): string {
 function patternOf(output: string): RegExp {
   const literal = withoutTimes(output).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
   return new RegExp(`^${literal.replaceAll(/^…\n/gm, '(.*\n)+').replaceAll('…', '.+')}$`);
-}
-
-async function failingPartner() {
-  const server = createServer((_, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const transport = new HttpTransport({
-    url: () => `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    endpoint: () => 'customer-42',
-    ssrfGuard: { allow: ['127.0.0.1'] },
-  });
-  return { destinations: { partners: { transport } }, routes: [{ events: ['order.placed'], to: ['partners'] }] };
 }

@@ -9,7 +9,6 @@ import {
   OutboxDispatcher,
   OutboxEvent,
   OutboxModule,
-  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
@@ -65,13 +64,13 @@ class Listeners {
 export type Shop = Awaited<ReturnType<typeof startShop>>;
 
 /** The application of the operator's pages: mails fail, a dead letter blocks an order, and `search` has a backlog. */
-export async function startShop(options: OutboxRootOptions = {}) {
+export async function startShop() {
   const database = await createMigratedDatabase();
   onTestFinished(() => database.drop());
   const app = await Test.createTestingModule({
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
-      OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false }, ...options }),
+      OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
     ],
     providers: [Listeners],
   }).compile();

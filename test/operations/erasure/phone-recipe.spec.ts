@@ -23,7 +23,7 @@ const { PhoneAdded, PhoneRemoved, PhoneListener, Messaging, retention } = await 
   PhoneListener: new () => object;
   Messaging: new () => object;
   retention: OutboxRetentionOptions;
-}>('operations/deleting-after-delivery.md', 'Deleting events after their delivery');
+}>('operations/personal-data.md', 'Deleting events after their delivery');
 const PHONE = '+1 555 0100';
 const applications = useApplications();
 

@@ -34,7 +34,7 @@ const { PhoneAdded, PhoneRemoved, retention } = await loadExample<{
   PhoneAdded: new () => Removal;
   PhoneRemoved: new () => Removal;
   retention: OutboxRetentionOptions;
-}>('operations/deleting-after-delivery.md', 'Deleting events after their delivery');
+}>('operations/personal-data.md', 'Deleting events after their delivery');
 const PHONE = '+1 555 0100';
 const { aggregateTypes } = retention;
 

@@ -45,6 +45,6 @@ export async function warnOfWalOnly(dataSource: DataSource, names: OutboxNames):
   if (mode !== 'wal-only') return;
   const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability'], names.schema);
   new Logger('OutboxRelay').warn(
-    `the database is in wal-only mode, which can lose committed events. Events with "ordered: true" cannot be emitted in it, and scheduled ones wait. To leave it, run \`${command}\` while a reader is running, then remove the "relay" option. See docs/guides/wal.md#leaving-wal-only.`,
+    `the database is in wal-only mode, which can lose committed events. Events with "ordered: true" cannot be emitted in it, and scheduled ones wait. To leave it, run \`${command}\` while a reader is running, then remove the "relay" option. See docs/guides/upgrading.md#leaving-wal-only.`,
   );
 }

@@ -150,7 +150,7 @@ function resolveRelay(relay: Relay | 'wal-only', schema: string | undefined): Re
   const tables = schema === undefined ? [] : ['--schema', schema];
   const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability', ...tables]);
   throw new ConfigurationError(
-    `"relay" cannot be "wal-only", which can lose committed events. Before you deploy, run \`${command}\` and remove the option, or switch to "wal" and set it to "wal". See docs/guides/wal.md#leaving-wal-only.`,
+    `"relay" cannot be "wal-only", which can lose committed events. Before you deploy, run \`${command}\` and remove the option, or switch to "wal" and set it to "wal". See docs/guides/upgrading.md#leaving-wal-only.`,
   );
 }
 

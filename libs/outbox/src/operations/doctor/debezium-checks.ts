@@ -123,7 +123,7 @@ async function checkFilter(debezium: ExaminedDebezium, log: string): Promise<Che
   if (rowFilter?.includes('is_private')) return ok(found);
   return warning(
     `${found}, even if no route has "debezium: true" for them`,
-    'Follow "An existing publication" in docs/guides/debezium.md.',
+    'Follow "An existing publication" in docs/guides/upgrading.md.',
   );
 }
 

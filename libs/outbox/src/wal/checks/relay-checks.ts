@@ -91,7 +91,7 @@ export const relayReaderCheck: Check = {
       const unread = unreadBytes === undefined ? '' : `; ${bytesInWords(unreadBytes)} are unread`;
       return problem(
         `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}${unread}`,
-        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? ', and see docs/guides/wal.md#leaving-wal-only' : ', or switch to polling: `outbox relay switch poll --reason no-reader`'}.`,
+        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? ', and see docs/guides/upgrading.md#leaving-wal-only' : ', or switch to polling: `outbox relay switch poll --reason no-reader`'}.`,
       );
     }
     if (error !== undefined) {
@@ -127,7 +127,7 @@ export const relayPublicationCheck: Check = {
         ? `the publication ${slot} cannot be read, because its slot is lost: ${lost}`
         : `the publication ${slot} is misconfigured: ${wrong}`,
       relay === 'wal-only'
-        ? 'See docs/guides/wal.md#leaving-wal-only.'
+        ? 'See docs/guides/upgrading.md#leaving-wal-only.'
         : 'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
     );
   },

@@ -260,7 +260,7 @@ function explained(failure: unknown, slot: string): unknown {
   // Either the slot or, before PostgreSQL 18, the publication is missing.
   if (!describeError(failure).includes('publication')) return failure;
   return new ConfigurationError(
-    `the publication "${slot}" was dropped. In wal mode it is recreated automatically, and nothing is lost. If the database is in wal-only mode, later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`${dropSlotAdvice(slot)}\`.`,
+    `the publication "${slot}" was dropped. In wal mode it is recreated automatically, and nothing is lost. If the database is in wal-only mode, later events remain in the slot and cannot be read: save them as described in docs/guides/upgrading.md#leaving-wal-only, then run \`${dropSlotAdvice(slot)}\`.`,
     failure,
   );
 }

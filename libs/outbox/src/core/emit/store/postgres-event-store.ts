@@ -161,7 +161,7 @@ function isNumbered(event: StorableEvent): boolean {
 function walOnlyError({ schema }: OutboxNames): ConfigurationError {
   const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability'], schema);
   return new ConfigurationError(
-    `Nothing was stored: an event with "ordered: true" cannot be numbered while the database is in wal-only mode. Run \`${command}\`. See docs/guides/wal.md#leaving-wal-only.`,
+    `Nothing was stored: an event with "ordered: true" cannot be numbered while the database is in wal-only mode. Run \`${command}\`. See docs/guides/upgrading.md#leaving-wal-only.`,
   );
 }
 
