@@ -1,6 +1,7 @@
 import { type Provider, type Type } from '@nestjs/common';
 import { CommandBus, CqrsModule, EventsHandler } from '@nestjs/cqrs';
-import { OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { Type as Nested } from 'class-transformer';
+import { AggregateId, OutboxDispatcher, OutboxEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { DurableHandler } from 'nestjs-transactional-outbox/cqrs';
 import { drain, makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -9,17 +10,41 @@ import { loadPageFiles } from '../docs/load-example.js';
 import { captureLog } from '../support/capture-log.js';
 import { ModuleHarness } from '../support/module-harness.js';
 
-type Names =
-  'AccountsModule' | 'OpenAccount' | 'AccountClosed' | 'MoneyDeposited' | 'Deposits' | 'Mailer' | 'SendReceipt';
-const guide = await loadPageFiles<Record<Names, Type>>('guides/cqrs.md');
+const guide = await loadPageFiles<Record<'AccountsModule' | 'OpenAccount' | 'AccountClosed', Type>>('guides/cqrs.md');
+
+class Money {
+  constructor(readonly cents: number) {}
+
+  get euros(): string {
+    return (this.cents / 100).toFixed(2);
+  }
+}
+
+@OutboxEvent('account.money-deposited', { aggregate: 'account' })
+class MoneyDeposited {
+  @AggregateId() readonly accountId: string;
+  @Nested(() => Money) readonly amount: Money;
+
+  constructor(accountId: string, amount: Money) {
+    this.accountId = accountId;
+    this.amount = amount;
+  }
+}
+
 const harness = new ModuleHarness();
 afterEach(() => harness.end());
 
 async function start(...providers: Provider[]) {
   const database = await harness.database();
-  await database.query(`create table accounts (id text); create table wallets (account_id text, is_frozen boolean);
-    create table deposits (account_id text, cents int)`);
+  await database.query('create table accounts (id text); create table wallets (account_id text, is_frozen boolean)');
   const send = vi.fn();
+  @DurableHandler('receipts', { transaction: false, timeoutMs: 60_000, ordered: false })
+  @EventsHandler(MoneyDeposited)
+  class SendReceipt {
+    async handle({ accountId, amount }: MoneyDeposited): Promise<void> {
+      await send(accountId, `We have received ${amount.euros} euros.`);
+    }
+  }
   const app = await harness.start({
     imports: [
       await harness.typeOrm(database),
@@ -27,11 +52,12 @@ async function start(...providers: Provider[]) {
       CqrsModule,
       guide.AccountsModule,
     ],
-    providers: [guide.Deposits, guide.SendReceipt, { provide: guide.Mailer, useValue: { send } }, ...providers],
+    providers: [SendReceipt, ...providers],
   });
   const openAndDeposit = async (id = 'a') => {
     await app.get(CommandBus).execute(new guide.OpenAccount(id));
-    await app.get(guide.Deposits).deposit(id, 1250);
+    const outbox = app.get(OutboxService);
+    await outbox.transaction(() => outbox.emit(new MoneyDeposited(id, new Money(1250))));
   };
   return { app, database, send, openAndDeposit };
 }
@@ -64,7 +90,7 @@ it('the mail handler reads the value object, and has no transaction', async () =
 
 it('a durable handler takes the settings of a destination', async () => {
   @DurableHandler('once', { maxAttempts: 1 })
-  @EventsHandler(guide.MoneyDeposited)
+  @EventsHandler(MoneyDeposited)
   class Failing {
     handle() {
       throw new Error('failed');
@@ -79,7 +105,7 @@ it.each([
   [{ batch: {} }, '@DurableHandler on Handler has "batch"'],
   [{ transaction: 'no' }, `@DurableHandler('wrong'): "transaction" must be`],
 ])('a durable handler rejects %j', (options, message) => {
-  @EventsHandler(guide.MoneyDeposited)
+  @EventsHandler(MoneyDeposited)
   class Handler {
     readonly handle = vi.fn();
   }

@@ -39,7 +39,7 @@ ${TUTORIAL['src/app.module.ts']?.replace(/OutboxModule\.forRoot.*/, 'OutboxModul
 
 describe('the applications of the guides', { timeout: 60_000 }, () => {
   const databases: TestDatabase[] = [];
-  let [orders, shipping, oneFile]: (ChildProgram | undefined)[] = [];
+  let [orders, shipping]: (ChildProgram | undefined)[] = [];
   let ordersUrl = '';
   let shippingUrl = '';
 
@@ -71,7 +71,6 @@ describe('the applications of the guides', { timeout: 60_000 }, () => {
     });
     const event = { 'src/order-placed.event.ts': TUTORIAL['src/order-placed.event.ts'] ?? '' };
     new Layout('getting-started/shipping', { ...event, ...filesOf('shipping') }, { type: 'module' });
-    new Layout('getting-started/shop', { ...NEST_12, ...filesOf('shop') }, { type: 'module' });
     new Layout('getting-started', { 'tsconfig.json': TSCONFIG }, { type: 'module' });
     compile();
 
@@ -84,7 +83,7 @@ describe('the applications of the guides', { timeout: 60_000 }, () => {
     for (const url of [ordersUrl, shippingUrl]) await eventually(() => fetch(url)); // it says so before it listens
   }, 120_000);
   afterAll(async () => {
-    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM'), oneFile?.kill('SIGTERM')]);
+    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM')]);
     for (const made of databases) await made.drop();
     rmSync(FOLDER, { recursive: true, force: true });
   });
@@ -127,17 +126,6 @@ describe('the applications of the guides', { timeout: 60_000 }, () => {
     const spec = join(FOLDER, 'dist/orders/src/orders.spec.js');
     expect(execFileSync(process.execPath, ['--test-reporter=tap', spec], { encoding: 'utf8' })).toContain('# pass 1');
   });
-
-  it('the one-file example ships an order when it is pasted into a new application', async () => {
-    const url = `http://127.0.0.1:${await findFreePort()}`;
-    const shop = await database();
-    oneFile = start('shop', url, shop);
-    await oneFile.waitForLine(/successfully started/, 45_000);
-    await eventually(() => fetch(url));
-
-    expect((await fetch(`${url}/orders`, { method: 'POST' })).status).toBe(201);
-    await eventually(async () => expect(await shop.query('select shipped from orders')).toEqual([{ shipped: true }]));
-  });
 });
 
 const TSCONFIG = JSON.stringify({
@@ -153,7 +141,7 @@ const TSCONFIG = JSON.stringify({
     rootDir: '.',
     outDir: 'dist',
   },
-  include: ['orders/src', 'shipping/src', 'shop/src'],
+  include: ['orders/src', 'shipping/src'],
 });
 
 /** @throws with what the compiler has to say. */

@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { TestDatabase } from '../support/database.js';
 import { ModuleHarness } from '../support/module-harness.js';
 
-// The listeners that docs/guides/migrating-from-bull.md quotes, and the limits that it states.
+// The listeners that docs/guides/migrating-from-bull.md and listeners.md quote, and the limits that they state.
 
 @OutboxEvent('order.placed', { aggregate: 'order' })
 class OrderPlaced {

@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import type { OutgoingEvent, ReceivedEvent } from 'nestjs-transactional-outbox';
+import type { OutgoingEvent } from 'nestjs-transactional-outbox';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { moveUnsent } from './moves/move-hand-written-outbox.js';
 import { moveMessages } from './moves/move-nestjs-outbox.js';
-import { processedBefore } from './moves/processed-before.js';
 import { codeBlocks } from './pages.js';
 
 /** The tables of PostgresOutboxStore, schema version 1; what the move does not read is left out. */
@@ -17,21 +16,16 @@ create table nest_outbox.messages (
   attempts integer not null default 0, last_error text, history jsonb not null default '[]',
   lease_owner text, lease_until bigint
 );
-create table nest_outbox.inbox (
-  consumer text not null, message_id text not null, processed_at bigint not null, primary key (consumer, message_id)
-)`;
+`;
 
 describe('moving from another outbox', () => {
   let app: OutboxApp;
 
   beforeAll(async () => {
     app = await startOutboxApp({ events: [OrderPlaced, OrderPaid, OrderCancelled] });
-    const [table = '', ...queries] = codeBlocks('sql').flatMap(({ note, text }) =>
-      note === 'old=outbox' ? [text] : [],
-    );
+    const table = codeBlocks('sql').find(({ note }) => note === 'old=outbox')?.text ?? '';
     await app.dataSource.query(table);
     await app.dataSource.query(NEST_OUTBOX);
-    for (const query of queries) await app.dataSource.query(query);
   });
   afterAll(() => app.close());
 
@@ -70,11 +64,6 @@ describe('moving from another outbox', () => {
       ]);
       expect(events[0]?.envelope.payload).toEqual({ orderId, sku: 'pen', quantity: 2, amountCents: 500 });
       expect(await app.database.query('select 1 from outbox where sent_at is null')).toEqual([]);
-      for (const { text } of codeBlocks('sql').filter(
-        ({ note, text }) => note === 'old=outbox' && /^select/.test(text),
-      )) {
-        expect(await app.database.query(text)).toEqual([{ unsent: '0', oldest: null }]);
-      }
     });
 
     it('rolls back the whole batch if one row cannot be converted to an event', async () => {
@@ -128,26 +117,6 @@ describe('moving from another outbox', () => {
       await app.dataSource.query(`update nest_outbox.messages set lease_until = $1`, [Date.now() - 1]);
       expect([await moveMessages(app.outbox), await moveMessages(app.outbox)]).toEqual([1, 0]);
       expect(await app.database.query('select id from nest_outbox.messages')).toEqual([{ id: 'm3' }]);
-    });
-
-    it('processedBefore() is true only for a message that the old inbox recorded for the same consumer', async () => {
-      await app.dataSource.query(`insert into nest_outbox.inbox values ('shipping', 'm1', 0)`);
-      const movedFrom = (id?: string) => ({ headers: id === undefined ? {} : { 'moved-from': id } }) as ReceivedEvent; // it reads no more
-      const answers = [];
-      for (const [consumer, id] of [
-        ['shipping', 'm1'],
-        ['shipping', 'm2'],
-        ['stock', 'm1'],
-        ['shipping', undefined],
-      ] as const) {
-        answers.push(await processedBefore(app.dataSource.manager, consumer, movedFrom(id)));
-      }
-      expect(answers).toEqual([true, false, false, false]);
-    });
-
-    it('the query in the guide counts the messages of the old outbox', async () => {
-      const [query] = codeBlocks('sql').filter(({ note }) => note === 'old=nest_outbox');
-      expect(await app.database.query(query?.text ?? '')).toMatchObject([{ topic: 'order.paid', waiting: '1' }]);
     });
   });
 });

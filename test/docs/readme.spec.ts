@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Controller, Injectable, Module, Post, UseGuards } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { InjectRepository, TypeOrmModule } from '@nestjs/typeorm';
-import { IsString, IsUUID } from 'class-validator';
+import { IsUUID } from 'class-validator';
 import { findFreePort } from 'embedded-postgres-server';
 import {
   AggregateId,
@@ -35,12 +35,6 @@ class OrderPlaced {
   @AggregateId() @IsUUID() orderId: string;
 }
 
-@OutboxEvent('order.canceled', { aggregate: 'order' })
-class OrderCanceled {
-  @AggregateId() @IsUUID() orderId: string;
-  @IsString() reason: string;
-}
-
 @Entity('orders')
 class Order {
   @PrimaryGeneratedColumn('uuid') id: string;
@@ -56,7 +50,6 @@ class OrdersService {
     private readonly outbox: OutboxService,
   ) {}
 
-  // In the sender, the order and its event commit together, or neither does.
   @EmitsEvent(OrderPlaced, (order: Order) => ({ orderId: order.id }))
   place(amountCents: number): Promise<Order> {
     return this.orders.save({ amountCents });
@@ -90,7 +83,7 @@ async function startSender(databaseUrl: string, url: string, secret: string) {
       OutboxModule.forRoot({
         listeners: true, // for @OnOutboxEvent
         destinations: { shipping: { transport: new HttpTransport({ url, secret, requireInbox: true }) } },
-        routes: [{ events: [OrderPlaced, OrderCanceled], to: ['shipping'] }],
+        routes: [{ events: [OrderPlaced], to: ['shipping'] }],
         dispatcher: { schedule: '*/5 * * * * *' }, // optional
       }),
     ],
@@ -113,13 +106,11 @@ class Shipment {
 class ShippingController {
   constructor(@InjectRepository(Shipment) private readonly shipments: Repository<Shipment>) {}
 
-  // In the receiver, one method takes all types. An event that is already in `processed_events` is skipped.
   @Post('events')
   @UseGuards(InboxGuard)
   @InboxConsumer('shipping')
-  async ship(@InboxEvent(OrderPlaced, OrderCanceled) event: OrderPlaced | OrderCanceled): Promise<void> {
-    if (event instanceof OrderPlaced) await this.shipments.insert({ orderId: event.orderId });
-    else await this.shipments.delete({ orderId: event.orderId });
+  async ship(@InboxEvent(OrderPlaced) event: OrderPlaced): Promise<void> {
+    await this.shipments.insert({ orderId: event.orderId });
   }
 }
 
@@ -171,12 +162,6 @@ it("the README's sender and receiver ship each order once, also if its event is 
   const confirmed = await orders.query('select id from orders where "isConfirmed" order by id');
   expect(confirmed).toHaveLength(2);
   expect(await shipping.query('select "orderId" as id from shipments order by 1')).toEqual(confirmed);
-
-  const [canceled, kept] = confirmed;
-  const outbox = sender.get(OutboxService);
-  const event = createEvent(OrderCanceled, { orderId: String(canceled?.id), reason: 'out of stock' });
-  await outbox.transaction(() => outbox.emit(event));
-  await expect.poll(() => shipping.query('select "orderId" as id from shipments')).toEqual([kept]);
 });
 
 it('every TypeScript block of the README quotes this file', () => {

@@ -7,7 +7,7 @@ const DAY_MS = 86_400_000;
 const DAYS = ['zero days', 'one day', 'two days', 'three days'];
 
 it('the manual has the delays of the default retry schedule, and its length follows from them', () => {
-  const guide = pages().get('docs/guides/when-a-listener-fails.md') ?? '';
+  const guide = pages().get('docs/guides/failures.md') ?? '';
   const [, list = ''] = /The delays between the attempts\s+are (.+?)\. Each/.exec(guide) ?? [];
   const timesMs = [0];
   for (const [, amount, unit = ''] of list.matchAll(/([\d.]+) (s|min|h)\b/g))

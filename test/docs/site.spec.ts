@@ -30,14 +30,7 @@ describe('the site that `npm run docs` builds', () => {
 
   it('lists the pages in the order of the index', () => {
     const overview = html.get('modules.html') ?? '';
-    const titles = [
-      'A sign-up with mail',
-      'Listeners',
-      'Going to production',
-      'Emitting',
-      'Guarantees',
-      'Architecture',
-    ];
+    const titles = ['Getting started', 'Listeners', 'Going to production', 'Emitting', 'Guarantees', 'Glossary'];
     const positions = titles.map((title) => overview.replaceAll('<wbr/>', '').indexOf(`>${title}</a>`));
     expect(positions).not.toContain(-1);
     expect(positions).toEqual(positions.toSorted((a, b) => a - b));

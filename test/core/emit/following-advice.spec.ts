@@ -324,7 +324,7 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
     async (method) => {
       const { outbox, dataSource, printed } = await start();
       const { cancelReminder } = await loadExample<{ cancelReminder: (...args: unknown[]) => Promise<boolean> }>(
-        'guides/scheduled-events.md',
+        'guides/emitting.md',
         'Canceling',
       );
       const order = { aggregateType: 'order', aggregateId: randomUUID() };
@@ -372,7 +372,7 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
 it("the guide's reschedule() leaves one event after concurrent calls, and rolls back with its caller", async () => {
   const { outbox, dataSource, printed } = await start();
   const { reschedule } = await loadExample<{ reschedule: (...args: unknown[]) => Promise<void> }>(
-    'guides/scheduled-events.md',
+    'guides/emitting.md',
     'Rescheduling',
   );
   const moveTo = (year: string) => (manager: EntityManager) =>

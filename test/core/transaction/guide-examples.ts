@@ -23,7 +23,7 @@ import {
 } from 'typeorm';
 import { Transactional } from 'typeorm-transactional';
 
-// The methods that docs/guides/existing-applications.md and moving-side-effects.md quote or describe.
+// The methods that docs/guides/existing-applications.md and emitting.md quote or describe.
 
 @Entity('users')
 export class User {

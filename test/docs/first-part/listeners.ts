@@ -12,7 +12,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { Column, Entity, PrimaryGeneratedColumn, Repository } from 'typeorm';
 
-// The listeners that docs/guides/listeners.md and docs/guides/when-a-listener-fails.md quote.
+// The listeners that docs/guides/listeners.md and docs/guides/failures.md quote.
 
 @Entity('users')
 export class User {

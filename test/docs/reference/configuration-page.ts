@@ -3,51 +3,15 @@ import { generated, table } from './markdown.js';
 import { OPTION_TYPES, type OptionType } from './option-types.js';
 import type { PublicApi } from './public-api.js';
 
-/** The options that a usual application sets: the section that describes each, how it is written, and why. */
-const USUAL_OPTIONS = [
-  ['OutboxRootOptions', 'listeners', 'true', 'Deliver events to `@OnOutboxEvent` methods'],
-  ['OutboxRootOptions', 'retention', '{ deliveredForMs }', 'Delete old events; otherwise they are kept forever'],
-  ['OutboxRootOptions', 'hooks', '{ onDeadLettered }', 'Report an event that has failed for good'],
-  ['OutboxRootOptions', 'schema', "'outbox'", 'Keep the tables out of `public`; give the migrations the same `schema`'],
-  ['OutboxRootOptions', 'dispatcher', '{ schedule: false }', 'Deliver only on request, in tests and scripts'],
-  ['OutboxRootOptions', 'destinations', '{ name: { transport } }', 'Reach another service or a broker'],
-  ['OutboxRootOptions', 'routes', '[{ events, to }]', 'Choose the events for those destinations'],
-  ['DestinationOptions', 'timeoutMs', '60_000', 'State how long a listener may take'],
-  ['DestinationOptions', 'maxAttempts', '5', 'Give up on a failing event sooner or later'],
-  ['DestinationOptions', 'rateLimit', '{ limit: 10 }', "Stay within a provider's quota"],
-  ['EmitOptions', 'delayMs', '60_000', 'Deliver an event later'],
-  ['InboxModuleOptions', 'secret', "'whsec_…'", 'Verify the requests of another service'],
-] as const;
-
-const PLACES = {
-  OutboxRootOptions: '`OutboxModule`',
-  DestinationOptions: 'A listener or destination',
-  EmitOptions: '`emit()`',
-  InboxModuleOptions: '`InboxModule`',
-};
-
 /** Every option: the type and meaning from its doc comment, default and bounds from the library, which was asked. */
 export function configurationPage(api: PublicApi): string {
   const introduction = [
     'An option with a range must be an integer within it, or startup fails.',
-    'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. If the default is "unset", any value changes the behavior, even the one that the description names.',
+    'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. If the default is "unset", leaving the option out can differ from setting it to the value that the description names.',
   ].join(' ');
   const firstSections = new Map<string, string>();
   const sections = OPTION_TYPES.map((type) => sectionOf(api, type, firstSections));
-  return `${[generated('Options', introduction), usualOptions(api), ...sections].join('\n\n')}\n`;
-}
-
-function usualOptions(api: PublicApi): string {
-  const rows = USUAL_OPTIONS.map(([section, name, example, purpose]) => {
-    const declared = api.checker.getDeclaredTypeOfSymbol(api.interfaceNamed(section));
-    if (declared.getProperty(name) === undefined) throw new Error(`${section} has no option ${name}`);
-    return [`\`${name}: ${example}\``, `[${PLACES[section]}](#${section.toLowerCase()})`, purpose];
-  });
-  return [
-    '## Usual options',
-    'Most applications set only some of these, and [`transaction: false`](../guides/listeners.md#calling-another-service) on a listener that calls another service.',
-    table(['example', 'where', 'purpose'], rows),
-  ].join('\n\n');
+  return `${[generated('Options', introduction), ...sections].join('\n\n')}\n`;
 }
 
 /** @param firstSections the section that first had each row. An identical row of a later section becomes a link to it. */
@@ -65,11 +29,9 @@ function sectionOf(api: PublicApi, optionType: OptionType, firstSections: Map<st
       links.push(`[\`${option.name}\`](#${first.toLowerCase()})`);
     }
   }
-  // The comment on a constructor's options would only repeat the heading.
-  const summary = where.startsWith('new ') ? '' : ` ${api.commentOf(api.interfaceNamed(name))}`;
   return [
     `## ${name}`,
-    `\`${where}\`.${summary}`,
+    `\`${where}\``,
     ...(rows.length === 0 ? [] : [table(['option', 'values', 'default', 'description'], rows)]),
     ...(links.length === 0 ? [] : [`Shared options: ${links.join(', ')}.`]),
   ].join('\n\n');
@@ -98,7 +60,8 @@ function descriptionOf({ comment }: DocumentedOption): string {
 }
 
 function valuesOf({ type, bounds }: DocumentedOption): string {
-  if (bounds === undefined) return `\`${type}\``;
+  // These modifiers say nothing about the values that a user may write.
+  if (bounds === undefined) return `\`${type.replaceAll('readonly ', '').replace('(string & {})', 'string')}\``;
   return `${thousands(bounds.min)}${bounds.max === undefined ? ' or more' : `–${thousands(bounds.max)}`}`;
 }
 

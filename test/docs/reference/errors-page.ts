@@ -25,16 +25,9 @@ export function documentedErrors(api: PublicApi): DocumentedError[] {
 /** Every error class: how it is told apart, what happened, and what to do about it. */
 export function errorsPage(errors: readonly DocumentedError[]): string {
   const introduction = [
-    'The errors below are exported and have a stable `code` and a `retryable` flag, which is false unless stated. They extend `OutboxError`, except `OutOfRangeError` and the two of `/webhooks`, which are Nest `HttpException`s. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
+    'These errors have a stable `code`, and a `retryable` flag that is true if the same call may succeed later. Identify them by class or code, because messages can change. They extend `OutboxError`, except `OutOfRangeError` and the two of `/webhooks`, which are Nest `HttpException`s.',
     '',
-    'You can also receive errors of other classes:',
-    '',
-    '- Errors from your own methods and handlers propagate to their caller.',
-    '- TypeORM and driver errors pass through unless an entry below covers them, for example from a failed `COMMIT` or a query of an operations service.',
-    '- Errors of broker clients and of Node.js reach hooks, and callers of `connect()` and `listen()`, unwrapped.',
-    '- HTTP routes throw a Nest `HttpException`. For the inbox, its body has the `code` and its `cause` is the error below. Dependency injection errors also come from Nest.',
-    '- On a publish timeout, the signal passed to a transport aborts with a `DOMException` named `TimeoutError`.',
-    '- Assertions of the testing kit throw the `AssertionError` of `node:assert`.',
+    'Errors of your own code, of TypeORM and of broker clients pass through unless an entry below covers them. An inbox route throws an `HttpException`, whose body has the `code` and whose `cause` is the error below.',
   ].join('\n');
   const sections = errors.map(
     ({ code, name, retryable, whatHappened, whatToDo }) =>

@@ -69,11 +69,11 @@ export class Application {
     await this.run('npm', ['run', 'test:e2e', ...limits], env);
   }
 
-  /** Builds the definition's own `main.ts`, or else the guides' files. @returns the output folder. */
+  /** Builds the definition's own sources, or else the guides' files. @returns the output folder. */
   async build(builder, env) {
-    const { main } = this.definition;
-    if (main === undefined) await this.writeGuides();
-    else await writeFile(join(this.folder, 'src/main.ts'), main);
+    const { sources } = this.definition;
+    if (sources === undefined) await this.writeGuides();
+    else for (const { name, text } of sources) await this.writeSource(name, text);
     await this.run('npm', ['run', 'build', '--', '--builder', builder], env);
     const output = join(this.folder, `.dist-${builder}`);
     await rename(join(this.folder, 'dist'), output);

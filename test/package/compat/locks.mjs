@@ -6,7 +6,6 @@ import library from '../../../libs/outbox/package.json' with { type: 'json' };
 import grown from '../grown/application/package.json' with { type: 'json' };
 import { Application } from './application.mjs';
 import { applications } from './matrix.mjs';
-import { signUpApplications } from './tutorials.mjs';
 import { QUIET } from './workshop.mjs';
 
 const UPDATE_COMMAND = 'node test/package/compat/update-locks.mjs';
@@ -23,8 +22,6 @@ export const lockedApplications = {
   },
   'git-url': applications['git-url'],
   readme: applications.readme,
-  'sign-up-newest': signUpApplications.newest,
-  'sign-up-previous': signUpApplications.previous,
 };
 
 /**

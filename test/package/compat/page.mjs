@@ -36,7 +36,7 @@ ${markdownTable(COLUMNS, results.map(cellsOf))}
 
 - \`lowest\` has the oldest supported version of every required peer.
 - \`webpack\` and \`swc\` use that builder of \`nest build\`. \`pnpm\` installs the tarball with pnpm 10, \`git-url\` installs the repository with npm.
-- \`readme\` and \`git-url\` run the [one-file example](../guides/getting-started.md#an-application-in-one-file) instead, with the newest and the previous versions.
+- \`readme\` and \`git-url\` run only the [tutorial](../guides/getting-started.md#the-orders-application), with the newest and the previous versions.
 - The Nest 10 rows [close the application](../guides/getting-started.md#with-the-init-command) in their end-to-end test.
 - [Module formats](decisions/0010-module-formats.md) explains which files Node, bundlers and Jest load.
 `;

@@ -1,11 +1,9 @@
-import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { findFreePort } from '../../../support/embedded-postgres/dist/free-port.js';
 import { query } from './servers.mjs';
-import { run } from './workshop.mjs';
 
 const TIMEOUT_MS = 90_000;
 const countsSql = (shipments) => `select split_part(current_setting('server_version'), ' ', 1) as postgres,
@@ -14,7 +12,7 @@ const countsSql = (shipments) => `select split_part(current_setting('server_vers
   (select count(*)::int from ${shipments}) as shipped`;
 
 /** Starts the application, places an order and waits for its shipment. @returns the row counts. */
-export async function placeOrder(node, program, databaseUrl, { shipments = 'shipments', repeatedRequest }) {
+export async function placeOrder(node, program, databaseUrl, { shipments = 'shipments' }) {
   const port = await findFreePort();
   const url = `http://127.0.0.1:${port}`;
   const env = {
@@ -42,22 +40,11 @@ export async function placeOrder(node, program, databaseUrl, { shipments = 'ship
       headers: { 'content-type': 'application/json' },
       body: '{"amountCents": 1200}',
     });
-    const counts = await until('ship the order', async () =>
+    return await until('ship the order', async () =>
       (await query(databaseUrl, countsSql(shipments))).find(({ shipped }) => shipped > 0),
     );
-    if (repeatedRequest) await checkRepetition(repeatedRequest.replace('http://localhost:3000', url), databaseUrl);
-    return counts;
   } finally {
     child.kill('SIGTERM');
     await closed;
   }
-}
-
-/** Runs the one-file example's `curl` command twice, which must add one order to the one that exists. */
-async function checkRepetition(command, databaseUrl) {
-  assert.match(await run('sh', ['-c', command], {}), /^HTTP\S+ 201/);
-  assert.match(await run('sh', ['-c', command], {}), /^inbox-outcome: duplicate/m);
-  const counts = `select (select count(*)::int from orders) as orders,
-    (select count(*)::int from processed_events where consumer_name = 'checkout') as records`;
-  assert.deepEqual(await query(databaseUrl, counts), [{ orders: 2, records: 1 }]);
 }

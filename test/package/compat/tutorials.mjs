@@ -8,22 +8,14 @@ const [, pack, install, init] = /^```sh\n(.+)\n(.+)\n(.+)\n```/m.exec(INSTALLATI
 /** The commands of the README's installation, as they are printed. */
 export const printedInstallation = { pack, install, init };
 
-const [, EXAMPLE] = read('docs/guides/getting-started.md').split('\n## An application in one file\n');
-const [, main] = /^```ts tutorial=shop\/src\/main\.ts\n(.*?)^```/ms.exec(EXAMPLE);
-const [repeatedRequest] = /^curl .*?(?=^```)/ms.exec(EXAMPLE);
+const [, TUTORIAL] = read('docs/guides/getting-started.md').split('\n## ');
+const sources = [...TUTORIAL.matchAll(/^```ts file=(\S+)\n(.*?)^```/gms)].map(([, name, text]) => ({ name, text }));
 
-/** The one-file example, with only the packages that its section and the README install. */
-export const readmeApplications = applicationsOf(EXAMPLE, (application) => ({
+/** The tutorial's application, with only the packages that its section and the README install. */
+export const readmeApplications = applicationsOf(TUTORIAL, (application) => ({
   ...application,
-  main,
-  repeatedRequest,
-  shipments: 'orders where shipped',
-}));
-
-/** The sign-up guide's application. Terminus is the only package that the guide does not install. */
-export const signUpApplications = applicationsOf(read('docs/guides/sign-up.md'), (application) => ({
-  ...application,
-  dependencies: { ...application.dependencies, '@nestjs/terminus': application.cli },
+  sources,
+  shipments: 'reservations',
 }));
 
 /** The application that a page's commands create, and the one with the previous versions that its text names. */

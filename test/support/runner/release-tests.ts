@@ -9,7 +9,6 @@ export const RELEASE_TESTS: readonly string[] = [
   'package/compat/git-url',
   'package/grown/grown',
   'package/installation',
-  'package/sign-up/sign-up',
   'package/types/older-nest',
   'system/e2e/golevelup',
 
