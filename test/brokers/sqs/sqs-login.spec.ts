@@ -46,14 +46,8 @@ describe('the address and the login of an SQS queue', () => {
       );
     const rows = sectionOf('transports/sqs.md', 'Permissions').split('\n');
     const listed = (side: string) => new Set(rows.find((row) => row.startsWith(`| ${side}`))?.match(/sqs:\w+/g));
-    const variables = {
-      SQS_QUEUE_URL: new URL(new URL(queueUrl).pathname, broker.url).href,
-      AWS_REGION: 'eu-central-1',
-      AWS_ACCESS_KEY_ID: 'test',
-      AWS_SECRET_ACCESS_KEY: 's3cret',
-    };
-    const { transport } = await loadWith('sqs.md', 'Publishing', variables);
-    const { consumer } = await loadWith('sqs.md', 'Consuming', variables);
+    const variables = { SQS_QUEUE_URL: queueUrl, SQS_ENDPOINT: broker.url, SQS_KEY_ID: 'test', SQS_SECRET: 's3cret' };
+    const { transport, consumer } = await loadWith('sqs.md', 'TLS and login', variables);
     expect(await publishAndClose(transport)).toBe('delivered');
     expect(used()).toEqual(listed('Sender'));
     send.mockClear();
