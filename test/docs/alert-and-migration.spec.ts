@@ -24,6 +24,13 @@ const { AlertController } = await loadExample<{ AlertController: Type<{ check():
   '5. Watch for failures',
 );
 
+const { HealthModule, HealthController } = await importExample<{
+  HealthModule: Type;
+  HealthController: Type<{ check(): Promise<unknown> }>;
+}>(
+  `${exampleOf('operations/monitoring.md', 'Terminus').replaceAll('export ', '')}\nexport { HealthModule, HealthController };`,
+);
+
 const harness = new ModuleHarness();
 afterEach(() => harness.end());
 
@@ -37,10 +44,13 @@ async function start(
     routes: [{ events: [OrderPlaced], to: ['shipping'] }],
     dispatcher: { schedule: false },
   });
-  return harness.start({ ...metadata, imports: [await harness.typeOrm(database, { entities: [] }), outbox] });
+  return harness.start({
+    ...metadata,
+    imports: [await harness.typeOrm(database, { entities: [] }), outbox, HealthModule],
+  });
 }
 
-it('the alert route responds with 503 once an event is a dead letter', async () => {
+it('the alert route responds with 503 once an event is a dead letter, while the Terminus check passes', async () => {
   const rejecting = new MemoryTransport({ respond: () => ({ kind: 'dead', error: 'no address' }) });
   const app = await start(await harness.database(), rejecting, { controllers: [AlertController] });
   const alert = app.get(AlertController);
@@ -50,6 +60,7 @@ it('the alert route responds with 503 once an event is a dead letter', async () 
   await outbox.transaction(() => outbox.emit(createEvent(OrderPlaced, { orderId: ORDER, amountCents: 1 })));
   await drain(app);
   await expect(alert.check()).rejects.toMatchObject({ status: 503 });
+  expect(await app.get(HealthController).check()).toMatchObject({ status: 'degraded' });
 });
 
 it('the data migration emits ordered events once, and stores nothing if one is invalid', async () => {

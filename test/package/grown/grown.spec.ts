@@ -8,7 +8,7 @@ import { eventually } from '../../support/eventually.js';
 import type { Application } from '../compat/application.mjs';
 import { installLocked } from '../compat/locks.mjs';
 import { Workshop } from '../compat/workshop.mjs';
-import { startMailServer } from '../sign-up/mail-server.js';
+import { startMailServer } from './mail-server.js';
 import { moveMailToListener, replace } from './move-mail.js';
 
 const PATIENCE_MS = 90_000;
