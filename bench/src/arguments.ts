@@ -35,7 +35,8 @@ ${known.map(({ id, title }) => `  ${id.padEnd(22)} ${title}`).join('\n')}
 
 Set DATABASE_URL to use an existing server instead of the embedded one. It must allow 300 connections.
 Temporary databases are created there.
-Set BENCH_OTHER_NODE to the path of a second Node binary, and unrelated-find measures that one too.
+Set BENCH_OTHER_NODE to the path of a second Node binary, and interfaces and unrelated-find measure that one too.
+Set BENCH_OTHER_BUILD to another checkout whose library is built, and whole-job also prints its results for that library.
 The exit status is 0 even if a target is missed, 1 if a benchmark fails, and 2 for an invalid argument.
 `;
 }

@@ -21,9 +21,11 @@ export async function runTargets(
     bench.progress.step(`${target.id} ${target.title}`);
     const startedAt = performance.now();
     try {
-      const result = await target.run(bench);
+      const { ofOtherBuild, ...result } = await target.run(bench);
       outcomes.set(target.id, result);
       process.stdout.write(`${toText(target, result)}\n`);
+      if (ofOtherBuild)
+        process.stdout.write(`${toText({ ...target, title: 'with BENCH_OTHER_BUILD' }, ofOtherBuild)}\n`);
       const seconds = Math.round((performance.now() - startedAt) / 1000);
       await file?.add(target.id, { title: target.title, seconds, run, ...result });
     } catch (error) {

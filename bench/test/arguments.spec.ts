@@ -21,7 +21,7 @@ describe("the benchmark's command line", () => {
     expect([...only]).toEqual(['inbox', 'memory', 'large-body']);
   });
 
-  it('--published selects the benchmarks of the performance page, and --only adds to them', () => {
+  it('--published selects the benchmarks whose figures are in the docs, and --only adds to them', () => {
     const { only } = readArguments(['--published', '--only', 'memory'], [...KNOWN, ...PUBLISHED]);
     expect([...only]).toEqual([...PUBLISHED, 'memory']);
     expect(only).toContain('whole-job');

@@ -11,6 +11,7 @@ import {
   type StoredResult,
   type StoredResults,
 } from '../src/report/results-file.js';
+import { userPage as paddedUserPage } from '../src/report/user-page.js';
 
 const RUN = {
   at: '2026-03-01T10:00:00.000Z',
@@ -40,7 +41,7 @@ function result(overrides: Partial<StoredResult> = {}): StoredResult {
 function withoutPadding(report: markdown.Report): markdown.Report {
   return { ...report, page: report.page.replaceAll(/ {2,}/g, ' ') };
 }
-const userReport = (results: StoredResults): markdown.Report => withoutPadding(markdown.userReport(results));
+const userPage = (wholeJob: StoredResult): string => paddedUserPage(wholeJob).replaceAll(/ {2,}/g, ' ');
 const contributorReport = (results: StoredResults): markdown.Report =>
   withoutPadding(markdown.contributorReport(results));
 
@@ -59,13 +60,15 @@ describe('the benchmark report', () => {
   });
 
   it("the user's page keeps the figures of a missed target, and leaves the verdict to the contributors' page", () => {
-    const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
-    const results = { 'emit-cost': result({ comparisons: [missed] }), ordering: result() };
-    const { page } = userReport(results);
-    expect(page).toContain('| slow | a: 3 ms | b: 1 ms | 3.00 |\n');
-    expect(page).not.toMatch(/target|missed|### ordering/i);
-    expect(contributorReport(results).page).toContain('| slow | at most 2 | **missed** |');
-    expect(contributorReport(results).page).not.toContain('a: 3 ms');
+    const row = (name: string, ms: number) =>
+      compare(name, figure('a', 'ms', [ms]), figure('b', 'ms', [1]), { atMost: 2 });
+    const wholeJob = result({
+      comparisons: [row('slow: listener', 3), row('slow: batches', 4), row('alone: listener', 5)],
+    });
+    const page = userPage(wholeJob);
+    expect(page).toContain('| slow, ms | 3 | 1 | 3.00 | 4 | 1 | 4.00 |\n| alone, ms | 5 | 1 | 5.00 | | | |\n');
+    expect(page).not.toMatch(/target|missed/i);
+    expect(contributorReport({ 'whole-job': wholeJob }).page).toContain('| 3.00 | at most 2 | **missed** |');
   });
 
   it("shows a profile with its note on the contributors' page, and other tables on the user's page", () => {
@@ -73,20 +76,20 @@ describe('the benchmark report', () => {
     const profile = { ...rates, title: 'Round trips', isProfile: true, note: 'Includes COMMIT.' };
     const results = { 'whole-job': result({ tables: [rates, profile] }) };
     const shown = /Rates|Round trips|Includes COMMIT/g;
-    expect(userReport(results).page.match(shown)).toEqual(['Rates']);
+    expect(userPage(results['whole-job']).match(shown)).toEqual(['Rates']);
     expect(contributorReport(results).page.match(shown)).toEqual(['Round trips', 'Includes COMMIT']);
   });
 
   it('begins with the comparisons at an equal guarantee, and leaves out no row', () => {
     const names = ['new case', 'backlog: once against at least once', 'backlog: at least once', 'backlog: once'];
     const comparisons = names.map((name) => compare(name, figure('x', 'ms', [3]), figure('y', 'ms', [1]), undefined));
-    const { page } = userReport({ 'unordered-job': result({ comparisons }) });
+    const { page } = contributorReport({ 'unordered-job': result({ comparisons }) });
     expect(page.match(/(?<=^\| ).+(?= \| x: 3 ms)/gm)).toEqual(names.toReversed());
   });
 
   it('adds the quotient of the medians if the ratio is far from it', () => {
     const noisy = compare('p99', figure('a', 'ms', [2, 4, 1]), figure('b', 'ms', [1, 2, 4]), undefined);
-    const { page } = userReport({ 'whole-job': result({ comparisons: [noisy] }) });
+    const { page } = contributorReport({ 'whole-job': result({ comparisons: [noisy] }) });
     expect(page).toContain('| 2.00 by round; 1.00 by medians |');
   });
 
@@ -145,11 +148,11 @@ describe('the benchmark report', () => {
   it('names the version of the library beside each result and under Method, on both pages', () => {
     const library = 'a development version before 2.0.0';
     const results = { 'whole-job': result(), sizing: result({ run: { ...RUN, library } }) };
-    expect(userReport(results).page).toContain(`measured with ${library}: \`npm run bench -- --only sizing\``);
-    for (const { page } of [userReport(results), contributorReport(results)]) {
-      expect(page).toContain('| whole-job | 1.2.3 |');
-      expect(page).toContain(`| sizing | ${library} |`);
-    }
+    const { page } = contributorReport(results);
+    expect(page).toContain(`measured with ${library}: \`npm run bench -- --only sizing\``);
+    expect(page).toContain('| whole-job | 1.2.3 |');
+    expect(page).toContain(`| sizing | ${library} |`);
+    expect(userPage(results['whole-job'])).toContain('Measured with version 1.2.3 on 2026-03-01');
   });
 
   it('writes the plots next to the page and embeds them', () => {
@@ -160,6 +163,7 @@ describe('the benchmark report', () => {
 
   it('warns of figures from a quick run', () => {
     expect(contributorReport({ P1: result({ run: { ...RUN, isQuick: true } }) }).page).toContain('From a quick run');
+    expect(userPage(result({ run: { ...RUN, isQuick: true } }))).toContain('From a quick run');
     expect(contributorReport({ P1: result() }).page).not.toContain('From a quick run');
   });
 

@@ -25,9 +25,11 @@ function cellsOf(line: string): string[] {
     .map((cell) => cell.trim());
 }
 
-function measured(row: string, column: string): string {
+const BENCHMARKS = 'docs/contributing/benchmarks.md';
+
+function measured(row: string, column: string, page: string = BENCHMARKS): string {
   return (
-    rowsOf(pages().get('docs/performance.md'))
+    rowsOf(pages().get(page))
       .find(({ label }) => label === row)
       ?.cells.get(column) ?? ''
   );
@@ -35,17 +37,13 @@ function measured(row: string, column: string): string {
 
 it.each([
   ['Sustained, orders per second', 'sustained, three each'],
-  ['Median latency, ms', 'median latency'],
-  ['p99 latency, ms', 'p99 latency'],
+  ['Median latency, ms', 'median latency, ms'],
+  ['p99 latency, ms', 'p99 latency, ms'],
   ['Backlog, events per second', 'backlog, three each'],
 ])('the row "%s" of the README has the figures of the whole-job benchmark', (measure, benchmark) => {
   const shown = rowsOf(pages().get('README.md')).find(({ label }) => label === measure)?.cells;
-  for (const [row, listener, peer] of [
-    [`${benchmark}: listener`, 'Listener', 'graphile-worker with an inbox'],
-    [`${benchmark}: batches`, 'Batch listener', 'pg-boss'],
-  ] as const) {
-    expect(measured(row, 'Measured').replace('batch listener: ', '').split(' ')[0]).toBe(shown?.get(listener));
-    expect(measured(row, 'Baseline')).toContain(`${peer}: ${shown?.get(peer)} `);
+  for (const side of ['Listener', 'graphile-worker with an inbox', 'Batch listener', 'pg-boss']) {
+    expect(measured(benchmark, side, 'docs/performance.md')).toBe(shown?.get(side));
   }
 });
 
@@ -65,8 +63,7 @@ it('the README has the measured CPU time, and the numbers of connections and tab
         .find(({ label }) => label === row)
         ?.cells.get(column),
     );
-  const percent = (node: number) =>
-    Math.round(100 * figure('docs/performance.md', `Node ${node}, library`, 'Ratio')) - 100;
+  const percent = (node: number) => Math.round(100 * figure(BENCHMARKS, `Node ${node}, library`, 'Ratio')) - 100;
   const connections = (row: string) => figure('docs/operations/scaling.md', row, 'Default');
   const tables = new Set(`${outboxSchemaSql()}${inboxSchemaSql()}`.match(/(?<=create table (if not exists )?)"\S+/g));
 

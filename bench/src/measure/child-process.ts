@@ -1,8 +1,10 @@
 import { fork } from 'node:child_process';
+import { readSync } from 'node:fs';
 
 export interface Child {
   /** The next message that it sends. Rejects when the process ends without one. */
   next(): Promise<unknown>;
+  /** Also resumes a process that has suspended itself. */
   send(message: object): void;
   /** Calls `listener` with every further message. */
   onMessage(listener: (message: unknown) => void): void;
@@ -25,8 +27,9 @@ export function startProcess(
   const child = fork(file, args, {
     execPath,
     execArgv: ['--expose-gc'],
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    stdio: ['pipe', 'inherit', 'inherit', 'ipc'],
   });
+  child.stdin?.on('error', () => undefined); // the process has ended, which next() reports
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
     next: () =>
@@ -36,11 +39,23 @@ export function startProcess(
           throw new Error(`the process "${program}" ended without a message`);
         }),
       ]),
-    send: (message) => void child.send(message),
+    send: (message) => {
+      child.send(message);
+      child.stdin?.write('.');
+    },
     onMessage: (listener) => void child.on('message', listener),
     stop: async () => {
       if (child.connected) child.disconnect();
+      child.stdin?.end();
       await ended;
     },
   };
+}
+
+/**
+ * In a forked process: sends a message, and then blocks the thread, with all its timers, until the parent sends the next one.
+ * Unlike SIGSTOP, this cannot outlast the parent, because the pipe closes however the parent ends.
+ */
+export function replyAndSuspend(message: unknown): void {
+  process.send?.(message, () => readSync(0, Buffer.alloc(1)));
 }

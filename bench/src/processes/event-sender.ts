@@ -1,7 +1,6 @@
 import { createHmac, randomUUID } from 'node:crypto';
-import { SECRET } from '../end-to-end/settings.js';
 import { runWriters } from '../measure/run-writers.js';
-import { NOTE } from '../whole-job/job.js';
+import { NOTE, SECRET } from '../whole-job/job.js';
 import { WRITERS } from '../whole-job/rounds.js';
 
 // Posts a signed event for each order that it is sent, and responds when all of them are acknowledged.

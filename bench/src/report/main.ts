@@ -1,8 +1,9 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { contributorReport, PLOT_FOLDER, type Report, userReport } from './markdown.js';
+import { contributorReport, PLOT_FOLDER, type Report, USER_BENCHMARK } from './markdown.js';
 import { mergeResults, ResultsFileError, readResults } from './results-file.js';
+import { userPage } from './user-page.js';
 
 // Writes docs/performance.md, docs/contributing/benchmarks.md and their charts from result files.
 
@@ -25,7 +26,9 @@ async function main(files: readonly string[]): Promise<number> {
     for (const file of files) runs.push(await readResults(resolve(process.env.INIT_CWD ?? '', file)));
     const results = mergeResults(runs);
     const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
-    await write(userReport(results), join(docs, 'performance.md'));
+    const wholeJob = results[USER_BENCHMARK];
+    if (wholeJob === undefined) throw new ResultsFileError(`No file has a result of ${USER_BENCHMARK}.`);
+    await writeFile(join(docs, 'performance.md'), userPage(wholeJob));
     await write(contributorReport(results), join(docs, 'contributing/benchmarks.md'));
     return 0;
   } catch (error) {

@@ -8,7 +8,6 @@ import {
   type DispatcherOptions,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntitySchema } from 'typeorm';
@@ -18,12 +17,10 @@ import { BenchNoted, BenchStepped } from './bench-events.js';
 export const DESTINATION = 'bench';
 
 export interface LibraryOptions {
-  /** Without one, `imports` must route the events. */
-  readonly destination?: DestinationOptions;
-  readonly imports?: readonly DynamicModule[];
+  readonly destination: DestinationOptions;
   /** Default: by hand, nothing runs by itself. */
   readonly dispatcher?: DispatcherOptions;
-  readonly headers?: OutboxRootOptions['headers'];
+  readonly imports?: readonly DynamicModule[];
   readonly entities?: readonly (EntitySchema | Type)[];
   readonly poolSize?: number;
   readonly providers?: readonly Type[];
@@ -64,11 +61,10 @@ export function libraryModule(database: Pick<BenchDatabase, 'url'>, options: Lib
         poolSize: options.poolSize ?? 10,
       }),
       OutboxModule.forRoot({
-        destinations: options.destination ? { [DESTINATION]: options.destination } : {},
-        routes: [{ events: [BenchNoted, BenchStepped], to: options.destination ? [DESTINATION] : [] }],
+        destinations: { [DESTINATION]: options.destination },
+        routes: [{ events: [BenchNoted, BenchStepped], to: [DESTINATION] }],
         migrate: 'auto',
         dispatcher: options.dispatcher ?? { schedule: false },
-        headers: options.headers,
       }),
       ...(options.imports ?? []),
     ],

@@ -1,74 +1,99 @@
 import { connect } from '@nats-io/transport-node';
-import { type Comparison, compare, figure } from '../measure/comparison.js';
-import { comparePairs } from '../whole-job/compare-sides.js';
-import { NATS_URL, SPREADS } from '../whole-job/job.js';
-import { measureSides, type Workload } from '../whole-job/measure-sides.js';
-import { type RoundResult, WRITERS } from '../whole-job/rounds.js';
-import type { SideName } from '../whole-job/sides.js';
-import type { Table, Target } from './target.js';
+import type { Comparison } from '../measure/comparison.js';
+import { type NodeBinary, nodeBinaries, nodesNote } from '../measure/node-binaries.js';
+import { median } from '../measure/statistics.js';
+import { ratioText } from '../report/text.js';
+import { comparePairs, type Pair, samplesOf } from '../whole-job/compare-sides.js';
+import { type Job, NATS_URL } from '../whole-job/job.js';
+import { runRounds, type Workload, withSides } from '../whole-job/measure-sides.js';
+import { WRITERS } from '../whole-job/rounds.js';
+import type { Bench, Table, Target } from './target.js';
 
-const SIDES: readonly SideName[] = ['@EmitsEvent', 'emit()', 'listener', 'batch listener', 'HTTP'];
-const FLAT = { atMost: 1.2 };
+/** Interfaces whose processes take turns. Each is paired with hand-written code for the same job. */
+interface Group extends Pick<Job, 'rules'> {
+  readonly pairs: readonly Pair[];
+}
 
-type Case = readonly [name: string, side: SideName, workload: Workload];
+const LISTENER: Pair['sides'] = ['listener', 'hand-written'];
+const GROUPS: readonly Group[] = [
+  {
+    pairs: [
+      { name: '@EmitsEvent', sides: ['@EmitsEvent', 'hand-written emit'] },
+      { name: 'emit()', sides: ['emit()', 'hand-written emit'] },
+    ],
+  },
+  { pairs: [{ name: 'listener', sides: LISTENER }] },
+  { pairs: [{ name: 'listener with class-validator', sides: LISTENER }], rules: 'class-validator' },
+  { pairs: [{ name: 'listener with zod', sides: LISTENER }], rules: 'zod' },
+  { pairs: [{ name: 'HTTP', sides: ['HTTP', 'hand-written HTTP'] }] },
+];
+const BROKER: Group = { pairs: [{ name: 'NATS', sides: ['NATS', 'hand-written NATS'] }] };
+
+const LINES = { small: 3, large: 300 } as const;
+
+interface Row {
+  readonly comparison: Comparison;
+  readonly cells: Table['rows'][number];
+}
 
 export const interfaces: Target = {
   id: 'interfaces',
-  title: 'The rate and cost of each interface with the default order, at three sizes',
+  title: "Node's CPU time for an event through each interface, beside hand-written code",
   async run(bench) {
-    const sizes = [bench.size(200, 10), bench.size(2000, 20), bench.size(20_000, 100)];
-    const workload: Workload = {
-      load: 'backlog',
-      effect: 'insert',
-      order: 'default',
-      aggregates: 'ten aggregates',
-      orders: 0,
-      sizes,
-      warmUpOrders: bench.size(3000, 10),
-      weighsHeap: true,
-    };
     const natsProblem = await connect({ servers: NATS_URL }).then((nats) => nats.close(), String);
-    const cases: Case[] = [
-      ...(natsProblem === undefined ? [...SIDES, 'NATS' as const] : SIDES).flatMap((side) =>
-        SPREADS.map((aggregates): Case => [`${side}, ${aggregates}`, side, { ...workload, aggregates }]),
-      ),
-      ['loop of numbered emits', 'loop of emits', { ...workload, order: 'numbered', aggregates: 'one aggregate' }],
-      ['listener, beside an open transaction', 'listener', { ...workload, hasOpenTransaction: true }],
-    ];
-    const comparisons: Comparison[] = [];
-    const rows: Table['rows'][number][] = [];
-    let last: readonly RoundResult[] = [];
-    for (const [name, side, ofCase] of cases) {
-      last = (await measureSides(bench, ofCase, [side])).get(side) ?? [];
-      const [, medium, large] = last;
-      if (medium === undefined || large === undefined) throw new Error(`${name} lacks a size`);
-      const growth = (unit: string, of: (result: RoundResult) => number): Comparison =>
-        compare(name, figure(`${sizes[2]}`, unit, [of(large)]), figure(`${sizes[1]}`, unit, [of(medium)]), FLAT);
-      comparisons.push(growth('µs', ({ nodeUs, postgresUs }) => nodeUs + postgresUs));
-      const heapGrowth = large.heapMb / medium.heapMb;
-      rows.push([name, ...last.map(({ perSecond }) => perSecond), large.nodeUs, large.postgresUs, heapGrowth]);
+    const nodes = nodeBinaries();
+    const rows: Row[] = [];
+    for (const node of nodes) {
+      for (const group of natsProblem === undefined ? [...GROUPS, BROKER] : GROUPS) {
+        rows.push(...(await measureGroup(bench, node, group)));
+      }
     }
-    const unordered = await measureSides(bench, { ...workload, hasOpenTransaction: true }, ['listener, unordered']);
-    const large = new Map([...unordered, ['listener', last] as const].map(([side, all]) => [side, all.slice(-1)]));
-    const pair = { name: "PostgreSQL's time against no order", sides: ['listener', 'listener, unordered'] } as const;
-    comparisons.push(...comparePairs('open transaction', [pair], large, 'postgresUs'));
-    const columns = [
-      'Case',
-      ...sizes.map((size) => `${size} events`),
-      'Node CPU, µs',
-      'PostgreSQL CPU, µs',
-      'Heap ratio',
-    ];
+    const comparisons = rows.map(({ comparison }) => comparison);
+    const worst = comparisons.toSorted((a, b) => b.ratio - a.ratio).slice(0, 3);
+    const columns = ['Case', 'Events/s', 'Hand-written, events/s', 'PostgreSQL, µs', 'Hand-written, PostgreSQL, µs'];
     return {
       comparisons,
-      tables: [{ title: 'Events per second, and the cost of an event at the largest size', columns, rows }],
+      tables: [
+        { title: "The rate, and PostgreSQL's CPU time for an event", columns, rows: rows.map(({ cells }) => cells) },
+      ],
       notes: [
-        'Each size is measured once. The comparisons show the CPU time of Node and PostgreSQL for one event, at the largest size and at a tenth of it. The heap ratio compares the same sizes, after a garbage collection halfway.',
-        `The emits have ${WRITERS} callers, which insert a row and emit in one transaction, and no dispatcher. The loop does that for one aggregate in a single transaction. The other cases drain a backlog, and insert a row for each event.`,
-        'With HTTP and NATS, one process is the sender and the receiver, which has `@Inbox`. The CPU time of the NATS server is not counted.',
-        'The open transaction holds a snapshot while a backlog of ten aggregates is stored and drained.',
+        `The largest ratios: ${worst.map((one) => `"${one.name}" (${ratioText(one)})`).join(', ')}.`,
+        `A small event has ${LINES.small} order lines of about 100 bytes, and a large one has ${LINES.large}. Each event has its own aggregate.`,
+        `${WRITERS} callers each insert a row and emit in one transaction. The two forms of emit have no dispatcher. The other cases also deliver the event, and insert a row for it.`,
+        'The hand-written code has one outbox table and a dedupe record, but no order, lease, retry or signature. Where there are rules, it validates the event when it stores it and when it receives it.',
+        'With HTTP and NATS, one process is the sender and the receiver, which has `@Inbox` and therefore `InboxGuard`. The CPU time of the NATS server is not counted.',
+        nodesNote(nodes),
         ...(natsProblem === undefined ? [] : [`NATS was SKIPPED. Start it, or set NATS_URL. ${natsProblem}`]),
       ],
     };
   },
 };
+
+function measureGroup(bench: Bench, node: NodeBinary, { pairs, ...rules }: Group): Promise<Row[]> {
+  const { size } = bench;
+  const job = { load: 'sustained', effect: 'insert', order: 'default', aggregates: 'one each', ...rules } as const;
+  const workloads: Readonly<Record<keyof typeof LINES, Workload>> = {
+    small: { ...job, lines: LINES.small, orders: size(200, 20), warmUpOrders: size(1200, 5) },
+    large: { ...job, lines: LINES.large, orders: size(40, 5), warmUpOrders: size(40, 2) },
+  };
+  const names = [...new Set(pairs.flatMap(({ sides }) => sides))];
+  return withSides(bench, { ...workloads.small, execPath: node.path }, names, async (running) => {
+    const rows: Row[] = [];
+    for (const [payload, workload] of Object.entries(workloads)) {
+      const results = await runRounds(bench, workload, running);
+      for (const pair of pairs) {
+        const details = (['perSecond', 'postgresUs'] as const).flatMap((measure) =>
+          pair.sides.map((side) => median(samplesOf(results, side, measure))),
+        );
+        const compared = comparePairs(
+          `Node ${Number.parseInt(node.version, 10)}, ${payload}`,
+          [pair],
+          results,
+          'nodeUs',
+        );
+        rows.push(...compared.map((comparison) => ({ comparison, cells: [comparison.name, ...details] })));
+      }
+    }
+    return rows;
+  });
+}

@@ -36,7 +36,7 @@ export const memory: Target = {
         name: `backlog of ${many} events`,
         events: many,
         fill: async (database) => {
-          await fillBacklog(database, { events: many });
+          await fillBacklog(database, many);
           return 300;
         },
       },

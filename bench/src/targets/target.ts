@@ -48,6 +48,8 @@ export interface TargetResult {
   readonly plots?: readonly Plot[];
   /** Facts beside the ratios, a line each. */
   readonly notes?: readonly string[];
+  /** The same result for BENCH_OTHER_BUILD. It is printed, but not saved. */
+  readonly ofOtherBuild?: TargetResult;
 }
 
 /** One of the project's performance targets, with how it is measured. */

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { type Child, startProcess } from '../measure/child-process.js';
 import { type Comparison, compare, type Figure, figure } from '../measure/comparison.js';
+import { type NodeBinary, nodeBinaries, nodesNote } from '../measure/node-binaries.js';
 import type { Addition, FindReport, FindRequest } from '../processes/unrelated-find-protocol.js';
 import type { Bench, Target, TargetResult } from './target.js';
 
@@ -26,8 +26,7 @@ export const unrelatedFind: Target = {
   title: 'CPU time of a `find()` that does not use the library',
   run: (bench) =>
     bench.server.withDatabase(async ({ url, query }): Promise<TargetResult> => {
-      const { BENCH_OTHER_NODE: other } = process.env;
-      const nodes = [process.execPath, ...(other ? [other] : [])].map((path) => ({ path, version: versionOf(path) }));
+      const nodes = nodeBinaries();
       await query('create table bench_product (id int primary key, name text not null, "priceCents" int not null)');
       await query("insert into bench_product values (1, 'notebook', 450)");
       await query('analyze bench_product');
@@ -40,20 +39,11 @@ export const unrelatedFind: Target = {
           'Each side has run one transaction before: through the library, inside an `AsyncLocalStorage`, or with TypeORM alone. The dispatcher does not poll.',
           `Each round starts and warms up a new process for each side. They then take turns of ${FINDS_PER_TURN} queries.`,
           'The control is the same program as its baseline, so its distance from 1 shows the noise.',
-          `Measured with Node ${nodes.map(({ version }) => version).join(' and ')}. \`BENCH_OTHER_NODE\` names a second Node binary to measure.`,
+          nodesNote(nodes),
         ],
       };
     }),
 };
-
-interface NodeBinary {
-  readonly path: string;
-  readonly version: string;
-}
-
-function versionOf(path: string): string {
-  return execFileSync(path, ['--print', 'process.versions.node'], { encoding: 'utf8' }).trim();
-}
 
 async function compareOn(node: NodeBinary, bench: Bench, url: string): Promise<Comparison[]> {
   const major = Number.parseInt(node.version, 10);

@@ -12,7 +12,7 @@ export interface Pair {
 
 export type ByWorkload = Readonly<Record<string, Results>>;
 
-type Measure = keyof RoundResult;
+type Measure = Exclude<keyof RoundResult, 'work'>;
 
 export function comparePairs(
   workload: string,
@@ -28,7 +28,7 @@ export function comparePairs(
   );
 }
 
-function samplesOf(results: Results, side: SideName, measure: Measure): number[] {
+export function samplesOf(results: Results, side: SideName, measure: Measure): number[] {
   return (results.get(side) ?? []).map((result) => result[measure]);
 }
 

@@ -43,14 +43,6 @@ export class CostMeter {
     this.nodeCpu = process.cpuUsage();
   }
 
-  /** Does not count the CPU time of `work`. */
-  leaveOut(work: () => void): void {
-    const before = process.cpuUsage();
-    work();
-    const { user, system } = process.cpuUsage(before);
-    this.nodeCpu = { user: this.nodeCpu.user + user, system: this.nodeCpu.system + system };
-  }
-
   /** The cost since the last reset, divided by the number of events. */
   perEvent(events: number): Cost {
     const { user, system } = process.cpuUsage(this.nodeCpu);

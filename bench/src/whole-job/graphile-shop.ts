@@ -18,9 +18,8 @@ const TABLES = 'graphile_worker._private_job_queues, graphile_worker._private_jo
 /** Batches its fetches and completions. The mail task runs with the defaults. */
 const TUNED = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
 
-/** A fetch has one job of each queue, and is followed by a poll interval unless it was full. */
+/** A fetch has one job of each queue. Each completion triggers the next fetch, so a shorter poll interval gains nothing. */
 const ORDERED = {
-  pollInterval: 2,
   localQueue: { size: JOB.aggregates === 'ten aggregates' ? 50 : JOB.load === 'backlog' ? 5000 : 500 },
 };
 
@@ -65,6 +64,7 @@ function shopWith(ship: typeof shipOnce): StartShop {
         await utils.addJobs(orders.map(jobOf));
         await dataSource.query(`analyze ${TABLES}`);
       },
+      unfinishedSql: 'select from graphile_worker._private_jobs',
       // Every fetch locks all idle queues, so the empty ones must go.
       tidy: async () => {
         await utils.cleanup({ tasks: ['GC_JOB_QUEUES'] });

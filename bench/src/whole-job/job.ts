@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DataSource } from 'typeorm';
 
 export const NOTE = 'x'.repeat(250);
+export const SECRET = `whsec_${Buffer.alloc(32, 7).toString('base64')}`;
 export const INSERT_ORDER = 'insert into orders (id) values ($1)';
 export const INSERT_SHIPMENT = 'insert into shipments (id) values ($1)';
 export const INSERT_SHIPMENT_IF_NEW = `${INSERT_SHIPMENT} on conflict do nothing`;
@@ -20,23 +21,24 @@ export const BATCH_SIZE = { ordered: 1000, unordered: 100 } as const;
 export const NATS_URL: string = process.env.NATS_URL ?? 'nats://127.0.0.1:4222';
 
 /** How orders share aggregates. With `three each`, three orders in a row have the same one. */
-export type Aggregates = 'one each' | 'three each' | 'ten aggregates' | 'one aggregate';
+export type Aggregates = 'one each' | 'three each' | 'ten aggregates';
 
 export const SPREADS: readonly Aggregates[] = ['one each', 'three each', 'ten aggregates'];
 
 export interface Job {
   /** What the handler does for an order. `varied` is a call of varying length, followed by the insert. */
   readonly effect: 'insert' | 'mail' | 'varied';
-  /** The job queues keep the same order for `numbered` as for `default`. */
-  readonly order: 'default' | 'numbered' | 'none';
+  readonly order: 'default' | 'none';
   readonly aggregates: Aggregates;
   readonly load: 'sustained' | 'backlog' | 'paced';
+  /** What validates the event when it is emitted, and again when it is received. Default: nothing. */
+  readonly rules?: 'class-validator' | 'zod';
 }
 
 export function aggregateIn(aggregates: Aggregates, order: number): string {
   if (aggregates === 'one each') return `o${order}`;
   if (aggregates === 'three each') return `o${Math.floor(order / 3)}`;
-  return `o${aggregates === 'ten aggregates' ? order % 10 : 0}`;
+  return `o${order % 10}`;
 }
 
 /** Runs the effect of some orders and notes when it began and ended. */
@@ -50,6 +52,8 @@ export interface Shop {
   fill(orders: readonly number[]): Promise<unknown>;
   /** Its effects are the writers' transactions, which have no order. */
   readonly onlyEmits?: true;
+  /** A query for the events or jobs that the side has yet to mark as done. */
+  readonly unfinishedSql?: string;
   /** The maintenance that the side's manual recommends. It is not timed. */
   tidy?(): Promise<unknown>;
   /** Removes what the side has created outside its database. */

@@ -1,10 +1,8 @@
-import type { BenchDatabase } from '../measure/bench-server.js';
 import { type Child, startProcess } from '../measure/child-process.js';
-import { until } from '../measure/until.js';
-import { withPinnedXmin } from '../sides/pinned-xmin.js';
 import type { Bench } from '../targets/target.js';
+import type { Cost } from './cost-meter.js';
 import type { Job } from './job.js';
-import type { Round, RoundResult } from './rounds.js';
+import type { IdleRound, Round, RoundResult } from './rounds.js';
 import { type SideName, UNORDERED } from './sides.js';
 
 export interface Workload extends Round, Job {
@@ -13,48 +11,47 @@ export interface Workload extends Round, Job {
   readonly delayMs?: number;
   /** The sides run each round at the same time instead of in turn, so that they share the machine's noise. */
   readonly isSimultaneous?: boolean;
-  /** During each round, another session holds a snapshot, so that no row version can be removed. */
-  readonly hasOpenTransaction?: boolean;
-  /** Replaces `orders` for each round, and thereby sets their number. */
-  readonly sizes?: readonly number[];
+  /** The Node binary of the sides; by default the running one. */
+  readonly execPath?: string;
 }
 
 /** A pool closes its connections while the other sides run. These orders reopen them before each round. */
 export const LEAD_IN_ORDERS = 40;
 
-interface Running {
+/** A side's process, which is suspended except during its own rounds. */
+export interface RunningSide {
   readonly name: SideName;
   readonly child: Child;
-  readonly database: BenchDatabase;
 }
 
 export type Results = ReadonlyMap<SideName, readonly RoundResult[]>;
 
-/** Gives each side a process and a database, and runs their rounds in turn, every second one in reverse order. */
-export async function measureSides(
+export function measureSides(bench: Bench, workload: Workload, names: readonly SideName[]): Promise<Results> {
+  return withSides(bench, workload, names, (sides) => runRounds(bench, workload, sides));
+}
+
+/** Gives each side a process and a database for the time of `use`. */
+export async function withSides<T>(
   bench: Bench,
   workload: Workload,
   [name, ...others]: readonly SideName[],
-  running: readonly Running[] = [],
-): Promise<Results> {
-  if (name === undefined) return runRounds(bench, workload, running);
+  use: (sides: readonly RunningSide[]) => Promise<T>,
+): Promise<T> {
+  if (name === undefined) return use([]);
   return bench.server.withDatabase(async (database) => {
     await database.query('create table orders (id int primary key)');
     await database.query('create table shipments (id int primary key)');
     return withDelay(database.url, workload.delayMs, async (url) => {
-      const child = startProcess('whole-job', [name, JSON.stringify(jobOf(name, workload)), url]);
+      const job: Job = name.endsWith(UNORDERED) ? { ...workload, order: 'none' } : workload;
+      const child = startProcess('whole-job', [name, JSON.stringify(job), url], workload);
       try {
         await child.next();
-        return await measureSides(bench, workload, others, [...running, { name, child, database }]);
+        return await withSides(bench, workload, others, (sides) => use([{ name, child }, ...sides]));
       } finally {
         await child.stop();
       }
     });
   });
-}
-
-function jobOf(side: SideName, { effect, order, aggregates, load }: Job): Job {
-  return { effect, order: side.endsWith(UNORDERED) ? 'none' : order, aggregates, load };
 }
 
 async function withDelay<T>(url: string, delayMs: number | undefined, work: (url: string) => Promise<T>): Promise<T> {
@@ -69,18 +66,13 @@ async function withDelay<T>(url: string, delayMs: number | undefined, work: (url
   }
 }
 
-async function runRounds(bench: Bench, workload: Workload, sides: readonly Running[]): Promise<Results> {
+/** Warms the sides up, and runs their rounds in turn, every second one in reverse order. */
+export async function runRounds(bench: Bench, workload: Workload, sides: readonly RunningSide[]): Promise<Results> {
   const results = new Map<SideName, RoundResult[]>(sides.map(({ name }) => [name, []]));
-  const { progress } = bench;
-  const repeats = workload.sizes?.length ?? bench.repeats;
-  const load = workload.load === 'paced' ? 'sustained' : workload.load;
-  const warmUp: Workload = { ...workload, load, weighsHeap: false, hasOpenTransaction: false };
+  const { progress, repeats } = bench;
   for (let round = 0; round <= repeats; round += 1) {
-    const measure = async (side: Running): Promise<void> => {
-      if (round > 0 && workload.effect !== 'mail') await runRound(side, warmUp, LEAD_IN_ORDERS);
-      const result = await (round === 0
-        ? runRound(side, warmUp, workload.warmUpOrders)
-        : runRound(side, workload, workload.sizes?.[round - 1] ?? workload.orders));
+    const measure = async (side: RunningSide): Promise<void> => {
+      const result = await (round === 0 ? warmUp(side, workload, workload.warmUpOrders) : runRound(side, workload));
       if (workload.load === 'paced') progress.sample(side.name, round, repeats, result.p50Ms, 'ms');
       else progress.sample(side.name, round, repeats, result.perSecond, 'events/s');
       if (round > 0) results.get(side.name)?.push(result);
@@ -92,20 +84,21 @@ async function runRounds(bench: Bench, workload: Workload, sides: readonly Runni
   return results;
 }
 
-async function runRound(
-  { name, child, database }: Running,
-  { load, effect, weighsHeap = false, hasOpenTransaction }: Workload,
-  orders: number,
-): Promise<RoundResult> {
-  const run = async (): Promise<RoundResult> => {
-    child.send({ load, orders, weighsHeap } satisfies Round);
-    return (await child.next()) as RoundResult; // see processes/whole-job.ts
-  };
-  const result = await (hasOpenTransaction ? withPinnedXmin(database, run) : run());
-  const isStored = async (): Promise<boolean> => {
-    const [row] = await database.query<{ count: number }>('select count(*)::int from shipments');
-    return row?.count === result.applied;
-  };
-  if (effect !== 'mail') await until(isStored, { failure: `${name} did not store each effect once` });
-  return result;
+export async function runRound(side: RunningSide, workload: Workload): Promise<RoundResult> {
+  // The payload of a lead-in is small, so that it takes little time.
+  if (workload.effect !== 'mail') await warmUp(side, { ...workload, lines: workload.lines && 1 }, LEAD_IN_ORDERS);
+  return ask(side, workload);
+}
+
+export function runIdle(side: RunningSide, idleMs: number): Promise<Cost> {
+  return ask(side, { idleMs });
+}
+
+function warmUp(side: RunningSide, { load, lines }: Round, orders: number): Promise<RoundResult> {
+  return ask(side, { load: load === 'paced' ? 'sustained' : load, lines, orders });
+}
+
+async function ask<Result>({ child }: RunningSide, round: Round | IdleRound): Promise<Result> {
+  child.send(round);
+  return (await child.next()) as Result; // see processes/whole-job.ts
 }

@@ -12,13 +12,12 @@ import {
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { SECRET } from '../end-to-end/settings.js';
 import { startProcess } from '../measure/child-process.js';
-import { runWriters } from '../measure/run-writers.js';
 import { CountingTransport } from '../sides/counting-transport.js';
-import { type Apply, INSERT_SHIPMENT, type StartShop } from './job.js';
-import { eventOf, fieldsOf, OrderPlaced } from './orders.js';
-import { WRITERS } from './rounds.js';
+import { INSERT_SHIPMENT, SECRET, type StartShop } from './job.js';
+import { eventOf, OrderPlaced } from './orders.js';
+import { fieldsOf } from './payload.js';
+import { emitterOf } from './rounds.js';
 
 @Injectable()
 class Shipments {
@@ -34,23 +33,14 @@ class Shipments {
   }
 
   createAndEmit(order: number): Promise<void> {
-    return this.createAll([order]);
-  }
-
-  createAll(orders: readonly number[]): Promise<void> {
     return this.outbox.transaction(async () => {
-      for (const order of orders) {
-        await this.dataSource.query(INSERT_SHIPMENT, [order]);
-        await this.outbox.emit(eventOf(order));
-      }
+      await this.dataSource.query(INSERT_SHIPMENT, [order]);
+      await this.outbox.emit(eventOf(order));
     });
   }
 }
 
-/** Nothing dispatches the events, so the effect of an order is its own transaction. */
-function emitterWith(
-  work: (shipments: Shipments, orders: readonly number[], apply: Apply) => Promise<unknown>,
-): StartShop {
+function emitterWith(method: 'create' | 'createAndEmit'): StartShop {
   return async (url, apply) => {
     @Module({
       imports: [
@@ -67,25 +57,12 @@ function emitterWith(
     class EmitterModule {}
 
     const shipments = (await NestFactory.createApplicationContext(EmitterModule, { logger: ['error'] })).get(Shipments);
-    const fill = (orders: readonly number[]): Promise<unknown> => work(shipments, orders, apply);
-    return { place: (order) => fill([order]), fill, onlyEmits: true };
+    return emitterOf((order) => apply([order], () => shipments[method](order)));
   };
 }
 
-function writersOf(method: 'create' | 'createAndEmit'): StartShop {
-  return emitterWith((shipments, orders, apply) =>
-    runWriters({ writers: WRITERS, calls: orders.length }, (index) => {
-      const order = Number(orders[index]);
-      return apply([order], () => shipments[method](order));
-    }),
-  );
-}
-
-export const startDecoratedEmitter: StartShop = writersOf('create');
-export const startEmitter: StartShop = writersOf('createAndEmit');
-export const startEmitLoop: StartShop = emitterWith((shipments, orders, apply) =>
-  apply(orders, () => shipments.createAll(orders)),
-);
+export const startDecoratedEmitter: StartShop = emitterWith('create');
+export const startEmitter: StartShop = emitterWith('createAndEmit');
 
 /** An inbox route on Express. Another process signs and sends the requests. */
 export const startInboxRoute: StartShop = async (url, apply) => {

@@ -68,6 +68,7 @@ function shopWith(ship: Ship): StartShop {
           await manager.query(INSERT_ORDER, [order]);
           await boss.send(QUEUE, { order, note: NOTE }, { db: dbOf(manager), ...keyOf(order) });
         }),
+      unfinishedSql: "select from pgboss.job_common where name = 'order' and state < 'completed'",
       fill: (orders) =>
         dataSource.transaction(async (manager) => {
           await boss.insert(QUEUE, orders.map(jobOf), { db: dbOf(manager) });

@@ -20,8 +20,7 @@ import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { DataSource } from 'typeorm';
-import { SECRET } from '../end-to-end/settings.js';
-import { type Apply, INSERT_SHIPMENT, NATS_URL, type StartShop } from './job.js';
+import { type Apply, INSERT_SHIPMENT, NATS_URL, SECRET, type StartShop } from './job.js';
 import { APPLY, OrderPlaced, Orders, shopOf } from './orders.js';
 
 @Controller()

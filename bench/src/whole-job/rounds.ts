@@ -1,10 +1,12 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { runWriters } from '../measure/run-writers.js';
 import { percentile } from '../measure/statistics.js';
 import { until } from '../measure/until.js';
 import { type Cost, CostMeter } from './cost-meter.js';
 import { type Apply, aggregateIn, callVaryingService, type Job, type Shop } from './job.js';
 import { OrderCheck } from './order-check.js';
+import { type Work, WorkCounter } from './work-counter.js';
 
 export const WRITERS = 8;
 /** Writers wait while this many orders have no effect yet, so that the rate is one that can be sustained. */
@@ -14,8 +16,14 @@ export const PACED_PER_SECOND = 100;
 export interface Round {
   readonly load: Job['load'];
   readonly orders: number;
-  /** Measures `heapMb` when half of the effects are applied. */
-  readonly weighsHeap?: boolean;
+  /** The size of the payload; see payload.ts. */
+  readonly lines?: number | undefined;
+  /** Counts the work of an event. This and all later rounds of the process are slow. */
+  readonly countsWork?: boolean;
+}
+
+export interface IdleRound {
+  readonly idleMs: number;
 }
 
 /** The cost is that of one order. For a backlog, neither the rate nor the cost includes storing the events. */
@@ -26,10 +34,19 @@ export interface RoundResult extends Cost {
   readonly p99Ms: number;
   /** The median duration of an order's transaction. Not for a backlog. */
   readonly placeMs: number;
-  /** What the heap holds after a garbage collection, whose time is not counted. */
-  readonly heapMb: number;
+  /** Unlike the cost, this includes storing the events of a backlog. */
+  readonly work: Work | undefined;
   /** Effects since the start of the process. */
   readonly applied: number;
+}
+
+/** A shop whose events nothing dispatches, so that the effect of an order is its own transaction. */
+export function emitterOf(place: Shop['place']): Shop {
+  return {
+    place,
+    fill: (orders) => runWriters({ writers: WRITERS, calls: orders.length }, (index) => place(Number(orders[index]))),
+    onlyEmits: true,
+  };
 }
 
 /** Puts load on a shop, and times the effects. */
@@ -44,8 +61,7 @@ export class Rounds {
   private lastEffectAt = 0;
   private check: OrderCheck | undefined;
   private isWarmingUp = false;
-  private weighAt = Number.POSITIVE_INFINITY;
-  private heapMb = 0;
+  private counter: WorkCounter | undefined;
 
   constructor(private readonly job: Job) {}
 
@@ -58,16 +74,16 @@ export class Rounds {
     this.lastEffectAt = performance.now();
     for (const order of orders) this.appliedAt[order] = this.lastEffectAt;
     this.applied += orders.length;
-    if (this.applied >= this.weighAt) this.weighHeap();
     this.progress.emit('applied');
   };
 
-  async run(shop: Shop, { load, orders: count, weighsHeap }: Round): Promise<RoundResult> {
+  async run(shop: Shop, { load, orders: count, countsWork }: Round): Promise<RoundResult> {
     await shop.tidy?.();
     const { order, aggregates } = this.job;
     if (order !== 'none' && !shop.onlyEmits) this.check = new OrderCheck((one) => aggregateIn(aggregates, one));
     this.isWarmingUp = load !== this.job.load;
-    if (weighsHeap) this.weighAt = this.applied + count / 2;
+    if (countsWork) this.counter ??= new WorkCounter();
+    this.counter?.reset();
     const orders = Array.from({ length: count }, (_, index) => this.applied + index);
     const total = this.applied + count;
     this.startedAt = load === 'backlog' ? undefined : this.startMeasuring();
@@ -77,6 +93,7 @@ export class Rounds {
     if (this.check?.problem !== undefined) throw new Error(`${this.check.problem}, so the measurement is void`);
 
     const cost = this.cost.perEvent(count);
+    const work = this.counter?.perEvent(count);
     const durationsUntil = (ends: readonly number[]): number[] =>
       orders.map((order) => (ends[order] ?? 0) - (this.placedAt[order] ?? 0));
     const waits = durationsUntil(this.appliedAt);
@@ -86,24 +103,23 @@ export class Rounds {
       p99Ms: percentile(waits, 0.99),
       placeMs: percentile(durationsUntil(this.committedAt), 0.5),
       ...cost,
-      heapMb: this.heapMb,
+      work,
       applied: this.applied,
     };
+  }
+
+  /** The cost of a second in which there is nothing to do. */
+  async idle(shop: Shop, { idleMs }: IdleRound): Promise<Cost> {
+    await shop.tidy?.();
+    await sleep(idleMs / 5); // timers that became due while the process was suspended
+    const startedAt = this.startMeasuring();
+    await sleep(idleMs);
+    return this.cost.perEvent((performance.now() - startedAt) / 1000);
   }
 
   private startMeasuring(): number {
     this.cost.reset();
     return performance.now();
-  }
-
-  private weighHeap(): void {
-    this.weighAt = Number.POSITIVE_INFINITY;
-    const before = performance.now();
-    this.cost.leaveOut(() => global.gc?.());
-    this.heapMb = process.memoryUsage().heapUsed / 1e6;
-    const tookMs = performance.now() - before;
-    this.startedAt = (this.startedAt ?? 0) + tookMs;
-    this.lastEffectAt += tookMs;
   }
 
   private fill(shop: Shop, orders: readonly number[]): Promise<unknown> {

@@ -9,7 +9,7 @@ export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const bench = new URL('../../../bench/dist/main.js', import.meta.url);
 
 /** The benchmark that runs for every change. */
-export const FIRST = 'large-body';
+export const FIRST = 'inbox';
 
 /** Needs an earlier `npmRunBench()`, which installs and compiles the benchmarks. */
 export function start(args: readonly string[]): ReturnType<typeof startChild> {

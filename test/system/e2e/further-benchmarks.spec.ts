@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { targets } from '../../../bench/src/targets/index.js';
 import { nats } from '../../support/brokers.js';
-import { mayLackKafka } from '../../support/kafka-cluster.js';
 import { FIRST, leftBehind, npmRunBench, start } from './bench-command.js';
 
 /** The comparisons of one benchmark in the JSON output, by name. */
@@ -13,15 +12,12 @@ const FURTHER_CHECKS: Readonly<Record<string, (parts: Parts) => void>> = {
     expect(Object.values(parts).filter(({ ratio }) => ratio > 0)).toHaveLength(23);
   },
   interfaces: (parts) => {
-    expect(Object.values(parts).filter(({ ours }) => ours > 0)).toHaveLength(nats.mayLack ? 18 : 21);
+    expect(Object.values(parts).filter(({ ours }) => ours > 0)).toHaveLength(nats.mayLack ? 12 : 14);
   },
   'unordered-job': (parts) => {
     const figures = Object.values(parts).flatMap(({ ours, against }) => [ours, against]);
     // Twenty-three comparisons of two sides.
     expect(figures.filter((value) => value > 0)).toHaveLength(46);
-  },
-  'end-to-end': (parts) => {
-    for (const name of mayLackKafka ? ['HTTP'] : ['HTTP', 'Kafka']) expect(parts[name]?.ours).toBeGreaterThan(0);
   },
   'unrelated-find': (parts) => {
     const node = `Node ${Number.parseInt(process.versions.node, 10)}`;
