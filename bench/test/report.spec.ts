@@ -72,11 +72,11 @@ describe('the benchmark report', () => {
   });
 
   it("shows a profile with its note on the contributors' page, and other tables on the user's page", () => {
-    const rates = { title: 'Rates', columns: ['side'], rows: [['listener']] };
-    const profile = { ...rates, title: 'Round trips', isProfile: true, note: 'Includes COMMIT.' };
-    const results = { 'whole-job': result({ tables: [rates, profile] }) };
-    const shown = /Rates|Round trips|Includes COMMIT/g;
-    expect(userPage(results['whole-job']).match(shown)).toEqual(['Rates']);
+    const sides = { title: 'Sides', columns: ['side'], rows: [['listener']] };
+    const profile = { ...sides, title: 'Round trips', isProfile: true, note: 'Includes COMMIT.' };
+    const results = { 'whole-job': result({ tables: [sides, profile] }) };
+    const shown = /Sides|Round trips|Includes COMMIT/g;
+    expect(userPage(results['whole-job']).match(shown)).toEqual(['Sides']);
     expect(contributorReport(results).page.match(shown)).toEqual(['Round trips', 'Includes COMMIT']);
   });
 

@@ -15,7 +15,7 @@ describe('the prerequisites of test files', () => {
 
   it.each([
     ['starts a process through a support file', 'system/chaos/terminated-dispatcher.spec.ts'],
-    ['imports the built library', 'core/transaction/emit-beside-another-copy.spec.ts'],
+    ['imports the built library', 'core/transaction/system/emit-beside-another-copy.spec.ts'],
     ['packs the library', 'package/package.spec.ts'],
     ['runs the command line', 'cli/commands.spec.ts'],
   ])('a file that %s needs the build', (_, file) => {

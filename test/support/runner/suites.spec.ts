@@ -6,13 +6,13 @@ import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { readDurations, recordDurations } from './durations.js';
-import { ESSENTIAL_TESTS } from './essential-tests.js';
 import { LongestFirst } from './longest-first.js';
-import { ROOT } from './needs.js';
+import { needsOf, ROOT } from './needs.js';
 import { RELEASE_TESTS } from './release-tests.js';
-import { divideTests } from './suites.js';
+import { LIBRARY_FOLDERS } from './suites.js';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const fileOf = (line: string): string => line.replace(/^.*\] /, '');
 const EMIT_TEST = 'test/core/emit/emit-limits.spec.ts';
 
 /** One line for each file and project, such as `[shared] test/a.spec.ts`. Vitest's own order varies. */
@@ -42,6 +42,19 @@ describe('the test commands', { timeout: 120_000 }, () => {
   it('each test file belongs to exactly one of npm test, test:system and test:release', async () => {
     const system = await runBy('test:system');
     expect([...library, ...system, ...release].toSorted()).toEqual(all);
+  });
+
+  it('npm test runs all files of its folders, and no others', () => {
+    expect(library).toEqual(all.filter((line) => LIBRARY_FOLDERS.includes(dirname(fileOf(line)))));
+    expect(new Set(library.map((line) => dirname(fileOf(line))))).toEqual(new Set(LIBRARY_FOLDERS));
+  });
+
+  it('npm test needs no build, and no server but PostgreSQL', () => {
+    const needy = library.map(fileOf).filter((file) => {
+      const { build, servers, systemPackages } = needsOf([join(ROOT, file)]);
+      return build || servers.length > 0 || systemPackages;
+    });
+    expect(needy, "move these files to their feature's subfolder system/").toEqual([]);
   });
 
   it('test:release has every file of its list', () => {
@@ -97,41 +110,9 @@ describe('the test commands', { timeout: 120_000 }, () => {
   it("the weekly workflow runs each of the library's test files that imports the brokers' helpers", async () => {
     const [, { command }] = parse(read('.github/workflows/compat.yml')).jobs.compat.strategy.matrix.include;
     const weekly = await listedBy(command.split('.ci/run ')[1].split(' '));
-    const withBroker = all.filter((line) =>
-      /support\/(brokers|kafka-cluster)\.js/.test(read(line.replace(/^.*\] /, ''))),
-    );
+    const withBroker = all.filter((line) => /support\/(brokers|kafka-cluster)\.js/.test(read(fileOf(line))));
     expect(withBroker).not.toEqual([]);
     expect(withBroker.filter((line) => !weekly.includes(line))).toEqual([]);
-  });
-});
-
-describe('the library suite', () => {
-  it('includes a file that needs only the sources and PostgreSQL', () => {
-    expect(divideTests({}).library).toContain(EMIT_TEST);
-  });
-
-  it('leaves a file that takes more than five seconds to the system suite', () => {
-    expect(divideTests({ [EMIT_TEST]: 5 }).library).toContain(EMIT_TEST);
-    expect(divideTests({ [EMIT_TEST]: 6 }).system).toContain(EMIT_TEST);
-  });
-
-  it('includes the essential files however long they take', () => {
-    const { library } = divideTests(Object.fromEntries(ESSENTIAL_TESTS.map((file) => [file, 60])));
-    expect(ESSENTIAL_TESTS.filter((file) => !library.includes(file))).toEqual([]);
-  });
-
-  it('has a file of every folder in which a test needs only the sources and PostgreSQL', () => {
-    const covered = new Set(divideTests().library.map(dirname));
-    const uncovered = divideTests({}).library.filter((file) => !covered.has(dirname(file)));
-    expect(uncovered, 'add one file of each folder to ESSENTIAL_TESTS').toEqual([]);
-  });
-
-  it.each([
-    ['a build', 'test/cli/commands.spec.ts'],
-    ['a downloaded server', 'test/brokers/kafka/inbox-over-kafka.spec.ts'],
-    ['a running broker', 'test/brokers/rabbitmq/inbox-over-rabbitmq.spec.ts'],
-  ])('leaves a file that needs %s to the system suite', (_, file) => {
-    expect(divideTests({}).system).toContain(file);
   });
 });
 

@@ -15,9 +15,9 @@ import {
   runInTransaction,
 } from 'typeorm-transactional';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { Order, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
-import { mayLackPgBouncer, startPgBouncer } from '../../support/pgbouncer.js';
+import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
+import { Order, type OutboxAppOptions, startOutboxApp } from '../../../support/outbox-app.js';
+import { mayLackPgBouncer, startPgBouncer } from '../../../support/pgbouncer.js';
 
 const SET_TENANT = "set local app.tenant = 'acme'";
 

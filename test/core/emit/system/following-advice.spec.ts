@@ -17,12 +17,12 @@ import {
 import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { loadExample } from '../../docs/load-example.js';
-import { createMigratedDatabase } from '../../support/database.js';
-import { gate } from '../../support/gate.js';
-import { outboxOptions } from '../../support/module-harness.js';
-import { noted, Order, OrderNoted } from '../../support/outbox-app.js';
-import { events, KEY } from '../../webhooks/webhook-app.js';
+import { loadExample } from '../../../docs/load-example.js';
+import { createMigratedDatabase } from '../../../support/database.js';
+import { gate } from '../../../support/gate.js';
+import { outboxOptions } from '../../../support/module-harness.js';
+import { noted, Order, OrderNoted } from '../../../support/outbox-app.js';
+import { events, KEY } from '../../../webhooks/webhook-app.js';
 
 // Each case makes a mistake, reads the advice in its error, and then runs the code that follows that advice.
 

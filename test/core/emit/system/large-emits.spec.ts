@@ -2,10 +2,10 @@ import { IsInt } from 'class-validator';
 import { AggregateId, createEvent, OutboxEvent } from 'nestjs-transactional-outbox';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startChild } from '../../support/child-process.js';
-import { createMigratedDatabase } from '../../support/database.js';
+import { startChild } from '../../../support/child-process.js';
+import { createMigratedDatabase } from '../../../support/database.js';
 
-const PROGRAM = new URL('../../processes/dist/small-heap-emitter.js', import.meta.url);
+const PROGRAM = new URL('../../../processes/dist/small-heap-emitter.js', import.meta.url);
 
 describe('an emit with a heap of 256 MB', { timeout: 300_000 }, () => {
   async function emit(env: Record<string, string>) {

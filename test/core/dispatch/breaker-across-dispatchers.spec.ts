@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SCHEDULES, startOnSchedule } from '../../../support/cron.js';
-import { eventually } from '../../../support/eventually.js';
-import { noted, OrderNoted, OrderStep, type OutboxApp, step } from '../../../support/outbox-app.js';
+import { SCHEDULES, startOnSchedule } from '../../support/cron.js';
+import { eventually } from '../../support/eventually.js';
+import { noted, OrderNoted, OrderStep, type OutboxApp, step } from '../../support/outbox-app.js';
 
 const EVENTS = 200;
 

@@ -2,7 +2,7 @@ import { OutboxDispatcher } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { routedTo, Stock, sell, useApplications } from './listener-app.js';
+import { routedTo, Stock, sell, useApplications } from '../listener-app.js';
 
 const { start } = useApplications();
 

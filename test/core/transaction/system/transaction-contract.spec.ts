@@ -14,12 +14,12 @@ import {
 } from 'nestjs-transactional-outbox';
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { byHand } from '../../support/by-hand.js';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { eventually } from '../../support/eventually.js';
-import { gate } from '../../support/gate.js';
-import { emitSteps, noted, OrderNoted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
-import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
+import { byHand } from '../../../support/by-hand.js';
+import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
+import { eventually } from '../../../support/eventually.js';
+import { gate } from '../../../support/gate.js';
+import { emitSteps, noted, OrderNoted, type OutboxApp, startOutboxApp, step } from '../../../support/outbox-app.js';
+import { startTcpProxy, type TcpProxy } from '../../../support/tcp-proxy.js';
 
 type Work = () => Promise<unknown>;
 type Call = (work: Work, manager?: EntityManager) => Promise<unknown>;

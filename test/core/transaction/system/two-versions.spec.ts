@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import manifest from '../../../libs/outbox/package.json' with { type: 'json' };
-import { VERSION } from '../../../libs/outbox/src/core/transaction/process-state.js';
-import { ROOT } from '../../docs/pages.js';
-import { LAST_RELEASE } from '../../release/versions.js';
+import manifest from '../../../../libs/outbox/package.json' with { type: 'json' };
+import { VERSION } from '../../../../libs/outbox/src/core/transaction/process-state.js';
+import { ROOT } from '../../../docs/pages.js';
+import { LAST_RELEASE } from '../../../release/versions.js';
 
 const DIST = join(ROOT, 'libs/outbox/dist');
 const FILES = {

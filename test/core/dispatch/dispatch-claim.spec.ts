@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { BareDispatcher } from '../../../support/bare-dispatcher.js';
-import { startOnSchedule } from '../../../support/cron.js';
-import { eventually } from '../../../support/eventually.js';
-import { noted, step } from '../../../support/outbox-app.js';
+import { BareDispatcher } from '../../support/bare-dispatcher.js';
+import { startOnSchedule } from '../../support/cron.js';
+import { eventually } from '../../support/eventually.js';
+import { noted, step } from '../../support/outbox-app.js';
 import {
   eventIdsOf,
   finalization,
@@ -14,7 +14,7 @@ import {
   type QueueStore,
   startOutboxQueue,
   tryClaim,
-} from '../../../support/outbox-queue.js';
+} from '../../support/outbox-queue.js';
 
 /** Claims in sevens, finishing nothing, until nothing is due. */
 async function claimAll(store: QueueStore): Promise<string[]> {

@@ -4,7 +4,7 @@ import { Inbox, InboxEvent, InboxTransaction } from 'nestjs-transactional-outbox
 import { Observable } from 'rxjs';
 import type { EntityManager } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
-import { OrderPlaced, orderPlaced, Shipment, startInboxApp } from './inbox-app.js';
+import { OrderPlaced, orderPlaced, Shipment, startInboxApp } from '../inbox-app.js';
 
 const secondCopy: typeof import('rxjs') = createRequire(import.meta.resolve('rxjs/package.json'))(
   './dist/bundles/rxjs.umd.js',

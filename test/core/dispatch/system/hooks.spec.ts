@@ -7,11 +7,11 @@ import {
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
-import { detachHooks, UnfinishedWork } from '../../../libs/outbox/src/core/support/background.js';
-import { eventually } from '../../support/eventually.js';
-import { mustClaim, startOutboxQueue } from '../../support/outbox-queue.js';
-import { startRecordingServer } from '../../support/recording-server.js';
+import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolved-options.js';
+import { detachHooks, UnfinishedWork } from '../../../../libs/outbox/src/core/support/background.js';
+import { eventually } from '../../../support/eventually.js';
+import { mustClaim, startOutboxQueue } from '../../../support/outbox-queue.js';
+import { startRecordingServer } from '../../../support/recording-server.js';
 
 const error = new RangeError('out of stock');
 const throwing = (): never => {

@@ -3,11 +3,11 @@ import { fileURLToPath } from 'node:url';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
-import { BareDispatcher } from '../../support/bare-dispatcher.js';
-import { dispatcherProgram, environmentOf } from '../../support/dispatcher-process.js';
-import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
-import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
+import { delivered } from '../../../../libs/outbox/src/core/transport/publish-outcome.js';
+import { BareDispatcher } from '../../../support/bare-dispatcher.js';
+import { dispatcherProgram, environmentOf } from '../../../support/dispatcher-process.js';
+import { type OutboxQueue, startOutboxQueue } from '../../../support/outbox-queue.js';
+import { type RecordingServer, startRecordingServer } from '../../../support/recording-server.js';
 
 const LATE: readonly [string, PublishOutcome][] = [
   ['a success', delivered],

@@ -1,9 +1,9 @@
 import { OutboxDispatcher, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, expect, it, vi } from 'vitest';
-import { eventually } from '../../support/eventually.js';
-import { sell, useApplications } from './listener-app.js';
-import { automatic, recordingListener } from './recording-listener.js';
+import { eventually } from '../../../support/eventually.js';
+import { sell, useApplications } from '../listener-app.js';
+import { automatic, recordingListener } from '../recording-listener.js';
 
 const { start } = useApplications();
 afterEach(() => void vi.useRealTimers());

@@ -9,11 +9,11 @@ import {
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntityManager, type EntitySubscriberInterface } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { eventually } from '../../support/eventually.js';
-import { gate } from '../../support/gate.js';
-import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
-import { wrapConnect } from './reserve/pool-app.js';
+import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
+import { eventually } from '../../../support/eventually.js';
+import { gate } from '../../../support/gate.js';
+import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp } from '../../../support/outbox-app.js';
+import { wrapConnect } from '../reserve/pool-app.js';
 
 type Work = () => Promise<unknown>;
 type Limit = (job: Work) => Promise<unknown>;

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { createMigratedDatabase } from '../../support/database.js';
-import { installNest11, NEST_11 } from '../../support/nest-11.js';
+import { createMigratedDatabase } from '../../../support/database.js';
+import { installNest11, NEST_11 } from '../../../support/nest-11.js';
 
 beforeAll(installNest11);
 

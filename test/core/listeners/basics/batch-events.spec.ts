@@ -15,7 +15,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
-import { byHand } from '../../support/by-hand.js';
+import { byHand } from '../../../support/by-hand.js';
 import {
   applied,
   byAccount,
@@ -28,8 +28,8 @@ import {
   post,
   posted,
   query,
-} from './batch-app.js';
-import { ItemSold, Mail, useApplications } from './listener-app.js';
+} from '../batch-app.js';
+import { ItemSold, Mail, useApplications } from '../listener-app.js';
 
 const { start } = useApplications();
 const startLedger = ledgerStarter(start);

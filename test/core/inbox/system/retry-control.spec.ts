@@ -16,13 +16,13 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { abandon } from '../../../libs/outbox/src/core/support/abandonment.js';
-import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
-import { closedAfterTest, PATIENT } from '../../brokers/shared/server-harness.js';
-import { outgoingEvent, publishOne } from '../transport/transport-events.js';
-import { OrderPlaced, type Platform, SECRET, startInboxApp } from './inbox-app.js';
-import { JETSTREAM, RABBITMQ, REDIS } from './order/brokers.js';
-import { openLedger, publish } from './order/ledger.js';
+import { abandon } from '../../../../libs/outbox/src/core/support/abandonment.js';
+import { startInboxMicroservice } from '../../../brokers/shared/inbox-service.js';
+import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
+import { outgoingEvent, publishOne } from '../../transport/transport-events.js';
+import { OrderPlaced, type Platform, SECRET, startInboxApp } from '../inbox-app.js';
+import { JETSTREAM, RABBITMQ, REDIS } from '../order/brokers.js';
+import { openLedger, publish } from '../order/ledger.js';
 
 let work: (attempt: HandlerAttempt) => unknown;
 

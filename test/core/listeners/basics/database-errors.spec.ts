@@ -1,8 +1,8 @@
 import { DestinationUnavailableError, OutboxDispatcher, RetryLaterError } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { ledgerStarter, listening, post, query } from './batch-app.js';
-import { sell, useApplications } from './listener-app.js';
-import { recordingListener } from './recording-listener.js';
+import { ledgerStarter, listening, post, query } from '../batch-app.js';
+import { sell, useApplications } from '../listener-app.js';
+import { recordingListener } from '../recording-listener.js';
 
 const { start } = useApplications();
 const raise = (code: string) => `do $$ begin raise exception 'contention' using errcode = '${code}'; end $$`;

@@ -4,14 +4,14 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource, type EntityManager } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { Order, type OutboxApp, startOutboxApp } from '../../../support/outbox-app.js';
 
 type Library = typeof import('nestjs-transactional-outbox');
 type Transactions = InstanceType<Library['OutboxService']>;
 
 /** The tests run on the sources; what is built from them is another copy, as a second installation would be. */
 const { AggregateId, OutboxEvent, OutboxModule, OutboxService }: Library = await import(
-  new URL('../../../libs/outbox/dist/index.js', import.meta.url).href
+  new URL('../../../../libs/outbox/dist/index.js', import.meta.url).href
 );
 
 @OutboxEvent('order.copied', { aggregate: 'order' })
