@@ -11,14 +11,15 @@ type Fallback = readonly [path: string, value: unknown];
 const SHORTEST_ID = 10;
 
 /** The values that a handler gets where the JSON has null or nothing. In a path, `*` stands for the items of an array. */
-export function fallbacksOf(json: unknown, output: unknown, path = ''): Fallback[] {
-  if (output == null) return [];
-  if (json == null) return [[path.slice(1), output]];
-  if (!isComposite(json) || !isComposite(output)) return [];
+export function fallbacksOf(json: unknown, output: unknown, path = '', found: Fallback[] = []): Fallback[] {
+  if (json == null && output != null) found.push([path.slice(1), output]);
+  if (!isComposite(json) || !isComposite(output)) return found;
   // What toJSON() leaves out is left out on purpose.
-  return Object.keys('toJSON' in output ? json : output).flatMap((key) =>
-    fallbacksOf(json[key], output[key], `${path}.${Array.isArray(output) ? '*' : key}`),
-  );
+  for (const key of Object.keys('toJSON' in output ? json : output)) {
+    const [stored, received] = [json[key], output[key]];
+    if (stored !== received) fallbacksOf(stored, received, `${path}.${Array.isArray(output) ? '*' : key}`, found);
+  }
+  return found;
 }
 
 /**

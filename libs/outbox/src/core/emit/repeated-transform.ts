@@ -7,16 +7,15 @@ import { parseTimestamp } from '../event/validation/instantiate.js';
  * have applied it already, which the payload does not show. The transform is not run on its own output to find out, because
  * it may query the database or call a service.
  */
-export function changedPaths(input: unknown, output: unknown, path: readonly string[] = []): string[] {
-  if (input === output) return [];
+export function changedPaths(input: unknown, output: unknown, path = '', found: string[] = []): string[] {
+  if (input === output) return found;
   if (Array.isArray(input) && Array.isArray(output)) {
-    if (input.length !== output.length) return [path.join('.')];
-    return input.flatMap((item, index) => changedPaths(item, output[index], [...path, '*']));
-  }
-  if (isPlainObject(input) && isPlainObject(output)) {
-    return Object.keys(input).flatMap((key) => changedPaths(input[key], output[key], [...path, key]));
-  }
-  return mayChangeAgain(input, output) ? [path.join('.')] : [];
+    if (input.length !== output.length) found.push(path.slice(1));
+    else for (const [index, item] of input.entries()) changedPaths(item, output[index], `${path}.*`, found);
+  } else if (isPlainObject(input) && isPlainObject(output)) {
+    for (const key of Object.keys(input)) changedPaths(input[key], output[key], `${path}.${key}`, found);
+  } else if (mayChangeAgain(input, output)) found.push(path.slice(1));
+  return found;
 }
 
 /** Trimming, rounding, and a change of case or of time zone do no harm twice. */

@@ -45,7 +45,7 @@ export async function validateWithSchema(
   const { output, added, input, unread } = payload === emitted ? first : await apply(payload);
   readAll([output, ...added.map((key) => input[key])]);
   const isOfSchema = (path: string): boolean => !added.includes(path);
-  rejectStrayKeys(definition, [...unread].filter(isOfSchema));
+  rejectStrayKeys(definition, unread().filter(isOfSchema));
   const [changed] = parsed === undefined ? changedPaths(payload, output) : [];
   if (changed !== undefined) {
     throw invalid(

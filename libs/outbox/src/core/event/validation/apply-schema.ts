@@ -1,6 +1,6 @@
 import type { EventClass } from '../definition.js';
 import { pathOf, type SchemaIssue, type StandardSchema } from '../event-schema.js';
-import { copyJson, isPlainObject, type JsonObject } from '../json.js';
+import { copyJson, isComposite, isPlainObject, type JsonObject } from '../json.js';
 import { maskText, sensitiveValues } from '../sensitive.js';
 import { marksOf } from '../sensitive-marks.js';
 import { storesPlainFields } from './declared-fields.js';
@@ -12,7 +12,14 @@ const MOST_PROBLEMS = 100;
 interface TrackedInput {
   readonly input: JsonObject;
   /** The paths of its keys that have not been read so far. */
-  readonly unread: ReadonlySet<string>;
+  unread(): string[];
+}
+
+interface TrackedKey {
+  /** The path of its object. Each segment ends with a dot. */
+  readonly parent: string;
+  readonly key: string;
+  isRead: boolean;
 }
 
 export interface AppliedSchema extends TrackedInput {
@@ -45,10 +52,12 @@ export async function applySchema(
   const withheld: string[] = [];
 
   async function validate(json: unknown): Promise<SchemaRun & TrackedInput> {
-    const unread = new Set(declared);
     const input: JsonObject = Object(copyJson(withheld.length > 0 ? { ...Object(json) } : json));
     for (const key of withheld) Reflect.deleteProperty(input, key);
-    const result = schema['~standard'].validate(trackReads(input, '', unread, trackedDepth));
+    const untracked = isPlainObject(input) ? withheld : declared;
+    const keys = untracked.map((key): TrackedKey => ({ parent: '', key, isRead: false }));
+    const unread = (): string[] => keys.filter(({ isRead }) => !isRead).map(({ parent, key }) => parent + key);
+    const result = schema['~standard'].validate(trackReads(input, '', keys, trackedDepth));
     const { value, issues } = await result;
     const rejected =
       issues?.flatMap(unknownKeys).filter((key) => declared.includes(key) && !withheld.includes(key)) ?? [];
@@ -62,7 +71,7 @@ export async function applySchema(
   );
   const output: object = issues ? {} : Object(value);
   // A key that the schema has read and dropped is the schema's, unless stored events can have it as a field of the class.
-  const isAdded = (key: string): boolean => unread.has(key) || storesPlainFields(eventClass);
+  const isAdded = (key: string): boolean => unread().includes(key) || storesPlainFields(eventClass);
   const added = declared.filter((key) => !(key in output) && isAdded(key));
   return {
     output,
@@ -80,18 +89,20 @@ function unknownKeys(issue: SchemaIssue & { readonly keys?: unknown; readonly ex
   return Array.isArray(issue.keys) ? issue.keys : [];
 }
 
-/** Adds the path of each key to `unread`, and replaces the key with an accessor that removes the path again. */
-function trackReads(value: unknown, path: string, unread: Set<string>, depth: number): unknown {
+/** Adds each key to `keys`, and replaces it with an accessor that marks it as read. */
+function trackReads(value: unknown, parent: string, keys: TrackedKey[], depth: number): unknown {
   if (depth === 0) return value;
-  if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${path}${index}.`, unread, depth - 1));
+  if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${parent}${index}.`, keys, depth - 1));
   // A Date, or an instance that an upcast has returned, is not a copy.
   if (!isPlainObject(value)) return value;
-  for (const [key, member] of Object.entries(value)) {
-    let current = trackReads(member, `${path}${key}.`, unread, depth - 1);
-    unread.add(path + key);
+  for (const key of Object.keys(value)) {
+    let current = value[key];
+    if (isComposite(current)) current = trackReads(current, `${parent}${key}.`, keys, depth - 1);
+    const tracked = { parent, key, isRead: false };
+    keys.push(tracked);
     Object.defineProperty(value, key, {
       get() {
-        unread.delete(path + key);
+        tracked.isRead = true;
         return current;
       },
       set(replacement) {

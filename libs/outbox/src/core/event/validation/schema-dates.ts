@@ -18,9 +18,9 @@ export function withDeclaredDates(schema: unknown, json: unknown, side: Side): u
   if (shape.kind === 'array' && Array.isArray(json))
     return json.map((item) => withDeclaredDates(shape.items, item, side));
   if (shape.kind !== 'object' || !isPlainObject(json)) return json;
-  return Object.fromEntries(
-    Object.entries(json).map(([key, value]) => [key, withDeclaredDates(memberAt(shape.members, key), value, side)]),
-  );
+  const copy = { ...json };
+  for (const key of Object.keys(copy)) copy[key] = withDeclaredDates(memberAt(shape.members, key), copy[key], side);
+  return copy;
 }
 
 /**

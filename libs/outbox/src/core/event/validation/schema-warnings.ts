@@ -33,14 +33,15 @@ export function shownPath({ eventClass }: EventDefinition, path: string): string
 }
 
 /** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
-export function droppedKeys(input: unknown, output: unknown): string[] {
-  if (!isComposite(input)) return [];
+export function droppedKeys(input: unknown, output: unknown, parent = '', found: string[] = []): string[] {
+  if (!isComposite(input)) return found;
   const members = membersByKey(output);
-  return Object.entries(input).flatMap(([key, member]) => {
-    if (!Array.isArray(input) && !(key in members)) return key;
-    const name = Array.isArray(input) ? '*' : key;
-    return isComposite(member) ? droppedKeys(member, members[key]).map((below) => `${name}.${below}`) : [];
-  });
+  const isList = Array.isArray(input);
+  for (const key of Object.keys(input)) {
+    if (!isList && !(key in members)) found.push(parent + key);
+    else if (isComposite(input[key])) droppedKeys(input[key], members[key], `${parent}${isList ? '*' : key}.`, found);
+  }
+  return found;
 }
 
 function membersByKey(output: unknown): Record<string, unknown> {

@@ -27,6 +27,8 @@ interface Executor {
   nestedValidations(value: unknown, rules: unknown[], error: ValidationError): void;
 }
 
+type Finding = readonly [error: ValidationError, parent: string];
+
 const Executor: new (validator: undefined, options: ValidatorOptions) => Executor = ValidationExecutor;
 const MOST_VIOLATIONS = 100;
 const ITEMS_PER_RUN = 500;
@@ -60,6 +62,16 @@ class SlicingExecutor extends Executor {
       error,
     );
   }
+
+  /** The errors that have a message or a postponed list, each with the path of its parent. All others are placeholders. */
+  findings(errors: readonly ValidationError[], parent: string, found: Finding[] = []): Finding[] {
+    for (const error of errors) {
+      const { property, constraints = {}, children = [] } = error;
+      if (Object.keys(constraints).length > 0 || this.postponed.has(error)) found.push([error, parent]);
+      if (children.length > 0) this.findings(children, `${parent}${property}.`, found);
+    }
+    return found;
+  }
 }
 
 /** Returns the first 100 violations of the class-validator rules of the instance's class. */
@@ -77,7 +89,7 @@ export async function findViolations(instance: object): Promise<Violation[]> {
 
 async function collect(executor: SlicingExecutor, root: string, found: Violation[]): Promise<void> {
   await Promise.all(executor.awaitingPromises);
-  for (const [error, parent] of executor.errors.flatMap((one) => withChildren(one, root))) {
+  for (const [error, parent] of executor.findings(executor.errors, root)) {
     const path = `${parent}${error.property}.`;
     for (const message of Object.values(error.constraints ?? {})) found.push({ path, message: `${parent}${message}` });
     const { list = [], items = [], rules = [] } = executor.postponed.get(error) ?? {};
@@ -89,11 +101,6 @@ async function collect(executor: SlicingExecutor, root: string, found: Violation
       await collect(next, path, found);
     }
   }
-}
-
-function withChildren(error: ValidationError, parent: string): [ValidationError, string][] {
-  const { property, children = [] } = error;
-  return [[error, parent], ...children.flatMap((child) => withChildren(child, `${parent}${property}.`))];
 }
 
 /** `@IsDate()` tests `instanceof Date`, which fails for a date of another realm too. */
