@@ -7,11 +7,11 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { cronJobOf, RARELY } from '../../support/cron.js';
-import { NO_RETRY } from '../../support/database.js';
-import { gate } from '../../support/gate.js';
-import { ItemSold, sell, useApplications } from '../listeners/listener-app.js';
-import { recordingListener } from '../listeners/recording-listener.js';
+import { cronJobOf, RARELY } from '../../../support/cron.js';
+import { NO_RETRY } from '../../../support/database.js';
+import { gate } from '../../../support/gate.js';
+import { ItemSold, sell, useApplications } from '../../listeners/listener-app.js';
+import { recordingListener } from '../../listeners/recording-listener.js';
 
 const { start, logs } = useApplications();
 const LOOP = { listeners: true, dispatcher: { pollIntervalMs: 20 } };

@@ -3,8 +3,8 @@ import { DataSource, EntityManager } from 'typeorm';
 import { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner.js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
+import { noted, Order, type OutboxApp, startOutboxApp } from '../../../support/outbox-app.js';
 
 const failure = new Error('the work failed');
 let database: TestDatabase;
