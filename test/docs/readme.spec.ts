@@ -84,7 +84,7 @@ async function startSender(databaseUrl: string, url: string, secret: string) {
         listeners: true, // for @OnOutboxEvent
         destinations: { shipping: { transport: new HttpTransport({ url, secret, requireInbox: true }) } },
         routes: [{ events: [OrderPlaced], to: ['shipping'] }],
-        dispatcher: { schedule: '*/5 * * * * *' }, // optional
+        dispatcher: { schedule: '*/5 * * * * *' }, // omit it to send at once
       }),
     ],
     providers: [OrdersService],
