@@ -1,62 +1,70 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { getEventListeners } from 'node:events';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Deadline, within } from '../../../libs/outbox/src/core/support/deadline.js';
 
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.useRealTimers();
-});
+afterEach(() => void vi.useRealTimers());
+
+/** Resolves with the time that has passed. */
+function reach(ms: number): Promise<number> {
+  const startedAt = performance.now();
+  return new Promise((resolve) => new Deadline(ms, () => resolve(performance.now() - startedAt)));
+}
 
 describe('a deadline', () => {
-  beforeEach(() => void vi.useFakeTimers());
-
-  it.each([0, 1, 499, 500, 501, 600, 30_000])(
-    'of %i ms is reached at that time, wherever it starts in a group',
-    (ms) => {
-      const waited: number[] = [];
-      for (let started = 0; started < 40; started++) {
-        const startedAt = performance.now();
-        new Deadline(ms, () => waited.push(performance.now() - startedAt));
-        vi.advanceTimersByTime(17);
-      }
-      vi.runAllTimers();
-      expect(waited).toEqual(Array(40).fill(ms));
-    },
-  );
-
-  it.each([0, 499, 500, 999])('is not reached if it is canceled after %i ms', (afterMs) => {
-    const [canceled, kept] = [vi.fn(), vi.fn()];
-    const deadline = new Deadline(1000, canceled);
-    new Deadline(1000, kept);
-    vi.advanceTimersByTime(afterMs);
-    deadline.cancel();
-    vi.runAllTimers();
-    expect([canceled.mock.calls.length, kept.mock.calls.length]).toEqual([0, 1]);
+  it('is not reached early, whether it is shorter or longer than the shared timer', async () => {
+    const durations = [1, 500, 501, 900];
+    const waited = await Promise.all(durations.map(reach));
+    // Node rounds the start of a timer down, and reads the clock once for each iteration of the event loop.
+    expect(waited.map((ms, index) => ms > (durations[index] ?? 0) - 50)).toEqual([true, true, true, true]);
   });
 
-  it('shares one timer with those that start at about the same time', () => {
-    for (let count = 0; count < 100; count++) new Deadline(30_000, () => undefined);
-    expect(vi.getTimerCount()).toBe(1);
-  });
-});
-
-describe('a deadline with real timers', () => {
-  it('is reached after fake timers have been removed', async () => {
-    vi.useFakeTimers({ toFake: ['setTimeout'] });
-    new Deadline(1000, () => undefined);
-    vi.useRealTimers();
-    await expect(new Promise((resolve) => new Deadline(501, () => resolve('reached')))).resolves.toBe('reached');
+  it('is not reached if it is canceled before or after it has got its own timer', async () => {
+    const onReached = vi.fn();
+    new Deadline(700, onReached).cancel();
+    const late = new Deadline(700, onReached);
+    await reach(501);
+    late.cancel();
+    await reach(501);
+    expect(onReached).not.toHaveBeenCalled();
   });
 
-  it('does not run in the context of the request that started its group', async () => {
+  it('shares a timer with those that start at about the same time', () => {
+    let timers = 0;
+    const hook = createHook({ init: (_, type) => void (type === 'Timeout' && timers++) }).enable();
+    for (let count = 0; count < 100; count++) new Deadline(30_000, () => undefined).cancel();
+    hook.disable();
+    expect(timers).toBeLessThan(10);
+  });
+
+  it('calls back in the context that created it', async () => {
     const request = new AsyncLocalStorage<string>();
+    const seen = () => new Promise((resolve) => new Deadline(501, () => resolve(request.getStore())));
+    const all = [request.run('first', seen), request.run('second', seen), seen()];
+    expect(await Promise.all(all)).toEqual(['first', 'second', undefined]);
+  });
+
+  it('is an ordinary timer under fake timers', () => {
     vi.useFakeTimers();
-    new Deadline(1000, () => undefined); // ends the open group
+    new Deadline(30_000, () => undefined).cancel();
+    expect(vi.getTimerCount()).toBe(0);
+    const onReached = vi.fn();
+    new Deadline(30_000, onReached);
+    vi.runOnlyPendingTimers();
+    expect(onReached).toHaveBeenCalledOnce();
+  });
+
+  it('ignores fake timers that are installed after its start', async () => {
+    const onReached = vi.fn();
+    const deadline = new Deadline(30_000, onReached);
+    const later = reach(600);
+    vi.useFakeTimers();
+    vi.advanceTimersByTime(3_600_000);
+    await later;
+    vi.runAllTimers();
     vi.useRealTimers();
-    request.run('first', () => new Deadline(1000, () => undefined).cancel());
-    const seen = await new Promise((resolve) => new Deadline(501, () => resolve(request.getStore())));
-    expect(seen).toBeUndefined();
+    deadline.cancel();
+    expect(onReached).not.toHaveBeenCalled();
   });
 
   it('keeps the process alive only while one that asks for it is pending', () => {

@@ -1,5 +1,4 @@
 import { Logger } from '@nestjs/common';
-import { inCurrentContext } from '../support/background.js';
 import { Deadline } from '../support/deadline.js';
 import { logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
@@ -57,11 +56,10 @@ export class ConsumerHealth {
   /** Reports the handler as stalled after `stalledAfterMs`, until the returned function is called. */
   watchForStall(handler: string): () => void {
     const stall = { handler };
-    const report = inCurrentContext(() => {
+    const deadline = new Deadline(this.stalledAfterMs, () => {
       this.stalls.add(stall);
       this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
     });
-    const deadline = new Deadline(this.stalledAfterMs, report);
     return () => {
       deadline.cancel();
       this.stalls.delete(stall);

@@ -32,12 +32,6 @@ export function isolated<Args extends unknown[], Result>(
   return (...args) => runIsolated(() => callback(...args));
 }
 
-/** Binds `callback` to the current context. It is cheaper than `AsyncResource.bind()`. */
-export function inCurrentContext(callback: () => void): () => void {
-  const context = new AsyncResource(RESOURCE_TYPE);
-  return () => context.runInAsyncScope(callback);
-}
-
 /** cls-hooked, the default storage of typeorm-transactional, keeps its context in a field of each of its namespaces. */
 function withoutClsHooked<T>(work: () => T): T {
   const registered: Record<string, { active: unknown } | null> | undefined = Reflect.get(process, 'namespaces');

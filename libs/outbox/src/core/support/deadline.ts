@@ -1,29 +1,33 @@
+import { AsyncResource } from 'node:async_hooks';
+import { performance } from 'node:perf_hooks';
 import { runDetached } from './background.js';
 import { ConnectionError } from './errors.js';
-import { monotonicMs, onAbort } from './timing.js';
+import { onAbort } from './timing.js';
 
 /** Deadlines that start within this time form a group. */
 const GROUP_OPEN_MS = 100;
 /** The duration of a group's timer. A shorter deadline has its own timer from the start. */
 const SHARED_MS = 500;
 
+/** Only real timers are shared, because a test can count or clear fake ones. Those of Jest and Vitest have a `clock`. */
+const realSetTimeout = 'clock' in setTimeout ? undefined : setTimeout;
+
 interface Group {
   readonly pending: Set<Deadline>;
-  readonly createdAtMs: number;
+  readonly openUntilMs: number;
   readonly timer: NodeJS.Timeout;
-  /** Fake timers replace the function, and a timer of one clock does not run on the other. */
-  readonly createdBy: typeof setTimeout;
   /** How many of the pending deadlines keep the process alive. */
   references: number;
 }
 
-let openGroup: Group | undefined;
+let newestGroup: Group | undefined;
 
 /**
  * A timeout that is nearly always canceled within moments. It gets a timer of its own only if it is still pending when the
- * shared timer of its group fires. The callback runs without an async context.
+ * shared timer of its group fires. Like a timer, it calls back in the async context that created it.
  */
 export class Deadline {
+  private readonly context = new AsyncResource('OutboxDeadline');
   private readonly dueAtMs: number;
   private readonly group: Group | undefined;
   private timer: NodeJS.Timeout | undefined;
@@ -34,15 +38,14 @@ export class Deadline {
     private readonly onReached: () => void,
     private readonly ref = false,
   ) {
-    const nowMs = monotonicMs();
+    const nowMs = performance.now();
     this.dueAtMs = nowMs + ms;
-    if (ms <= SHARED_MS) {
-      runDetached(() => this.startTimer(setTimeout, ms));
+    if (ms <= SHARED_MS || setTimeout !== realSetTimeout) {
+      this.startTimer(setTimeout, ms);
       return;
     }
-    if (openGroup?.createdBy !== setTimeout || nowMs > openGroup.createdAtMs + GROUP_OPEN_MS)
-      openGroup = Deadline.createGroup(nowMs);
-    this.group = openGroup;
+    if (newestGroup === undefined || nowMs > newestGroup.openUntilMs) newestGroup = Deadline.createGroup(nowMs);
+    this.group = newestGroup;
     this.group.pending.add(this);
     if (ref && this.group.references++ === 0) this.group.timer.ref();
   }
@@ -53,22 +56,21 @@ export class Deadline {
   }
 
   private startTimer(create: typeof setTimeout, ms: number): void {
-    this.timer = create(this.onReached, ms);
+    this.timer = create(() => this.context.runInAsyncScope(this.onReached), ms);
     if (!this.ref) this.timer.unref();
   }
 
-  private static createGroup(createdAtMs: number): Group {
+  private static createGroup(nowMs: number): Group {
+    const pending = new Set<Deadline>();
+    const create = setTimeout;
     const close = (): void => {
-      if (openGroup === group) openGroup = undefined;
-      // Fake timers can advance without the clock.
-      const nowMs = Math.max(monotonicMs(), group.createdAtMs + SHARED_MS);
-      for (const deadline of group.pending)
-        deadline.startTimer(group.createdBy, Math.max(0, Math.ceil(deadline.dueAtMs - nowMs)));
-      group.pending.clear();
+      if (newestGroup?.pending === pending) newestGroup = undefined;
+      for (const deadline of pending)
+        deadline.startTimer(create, Math.max(0, Math.ceil(deadline.dueAtMs - performance.now())));
+      pending.clear();
     };
-    const timer = runDetached(() => setTimeout(close, SHARED_MS).unref());
-    const group: Group = { pending: new Set(), createdAtMs, timer, createdBy: setTimeout, references: 0 };
-    return group;
+    const timer = runDetached(() => create(close, SHARED_MS).unref());
+    return { pending, openUntilMs: nowMs + GROUP_OPEN_MS, timer, references: 0 };
   }
 }
 
