@@ -13,7 +13,7 @@ import { OF_LAST_RELEASE, OF_OTHER_BUILD, type ShopName, type SideName, UNORDERE
 
 // Runs one side of the whole-job benchmark. It responds to each round with its result, and is suspended in between.
 
-/** For what the database does not show, such as the response to a commit or a broker's acknowledgement. */
+/** For what the database does not show, such as a broker's acknowledgement. */
 const SETTLE_MS = 20;
 
 /** Loaded on demand, so that a side's process has only its own packages. */
@@ -62,11 +62,17 @@ async function runToTheEnd(round: Round): Promise<RoundResult> {
   return result;
 }
 
+/** A poll that is suspended halfway would time out. */
+async function reply(message: unknown): Promise<void> {
+  await rounds.untilQuiet();
+  replyAndSuspend(message);
+}
+
 process.on('disconnect', async () => {
   await shop.close?.();
   process.exit(0);
 });
 process.on('message', async (round: Round | IdleRound) =>
-  replyAndSuspend(await ('idleMs' in round ? rounds.idle(shop, round) : runToTheEnd(round))),
+  reply(await ('idleMs' in round ? rounds.idle(shop, round) : runToTheEnd(round))),
 );
-replyAndSuspend('ready');
+await reply('ready');

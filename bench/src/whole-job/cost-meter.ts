@@ -20,6 +20,8 @@ export class CostMeter {
   private nodeCpu = process.cpuUsage();
   /** By process id: the CPU time at the last reset. */
   private readonly backends = new Map<number, number>();
+  /** By connection: the bytes that it had sent when it last became idle, outside a transaction. */
+  private readonly idleAt = new Map<Socket, number | undefined>();
 
   constructor() {
     const watch = this.watch.bind(this);
@@ -34,6 +36,11 @@ export class CostMeter {
         attachListeners.call(this, socket);
       };
     }
+  }
+
+  /** Whether no connection is opening, in a transaction, or waiting for a response. */
+  isQuiet(): boolean {
+    return [...this.idleAt].every(([socket, bytes]) => socket.bytesWritten === bytes);
   }
 
   reset(): void {
@@ -57,6 +64,11 @@ export class CostMeter {
   }
 
   private watch(connection: EventEmitter, socket: Socket): void {
+    this.idleAt.set(socket, undefined);
+    socket.once('close', () => this.idleAt.delete(socket));
+    connection.on('readyForQuery', ({ status }: { status: string }) => {
+      this.idleAt.set(socket, status === 'I' ? socket.bytesWritten : undefined);
+    });
     let answeredBytes = 0;
     socket.on('data', () => {
       const { bytesWritten } = socket;

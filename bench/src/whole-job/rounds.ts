@@ -117,6 +117,10 @@ export class Rounds {
     return this.cost.perEvent((performance.now() - startedAt) / 1000);
   }
 
+  untilQuiet(): Promise<void> {
+    return until(() => this.cost.isQuiet(), { failure: 'the connections did not become idle' });
+  }
+
   private startMeasuring(): number {
     this.cost.reset();
     return performance.now();
