@@ -49,13 +49,7 @@ export class Listener {
     { number, signal }: HandlerAttempt = firstAttempt(),
   ): Promise<'processed' | 'duplicate'> {
     const { transaction } = this.form;
-    const context = new InProcessContext(event, {
-      number,
-      // Few listeners read it, and a signal is expensive to create.
-      get signal() {
-        return transaction ? abandonmentOf(signal) : signal;
-      },
-    });
+    const context = new InProcessContext(event, { number, signal: transaction ? abandonmentOf(signal) : signal });
     return this.call(context, event.payload, transaction ? applyInTransaction : applyWithoutTransaction, signal);
   }
 
