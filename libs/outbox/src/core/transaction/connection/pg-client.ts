@@ -74,21 +74,15 @@ export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
   return typeof postgres?.Query === 'function' ? (postgres.Query as PgQueryClass) : undefined;
 }
 
-const methodNames = new WeakMap<object, readonly string[]>();
-
 /**
  * Replaces methods of one query. All its other methods become own properties too, because instrumentation can pass
  * `{ ...query }` on to node-postgres. A replacement must therefore use `this`.
  */
 export function withMethods(query: PgQuery, replacements: object): PgQuery {
   const { emit, listeners } = EventEmitter.prototype;
-  const prototype = Object.getPrototypeOf(query);
-  let names = methodNames.get(prototype);
-  if (names === undefined) {
-    names = Object.getOwnPropertyNames(prototype);
-    methodNames.set(prototype, names);
+  for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(query))) {
+    Reflect.set(query, name, Reflect.get(query, name));
   }
-  for (const name of names) (query as PgQuery & Record<string, unknown>)[name] = prototype[name];
   return Object.assign(query, { emit, listeners }, replacements);
 }
 
