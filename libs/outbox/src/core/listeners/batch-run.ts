@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
 import type { AroundHandler } from '../event/around-handler.js';
@@ -197,7 +196,6 @@ export class BatchRun {
   /** When the signal aborts, the running call is abandoned, which rolls it back. */
   private finishesInTime(): Promise<boolean> {
     const { signal } = this;
-    setMaxListeners(0, signal); // the listener may pass it to a call for each event
     return new Promise((resolve) => {
       const abort = (): void => {
         if (hasCommitted(signal)) this.noteRunningCommitted();

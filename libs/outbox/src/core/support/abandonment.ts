@@ -1,3 +1,5 @@
+import { setMaxListeners } from 'node:events';
+
 // A call is asked to stop when its signal aborts. It is abandoned when the caller no longer waits for it. The same
 // signal carries both, so that abandonment also reaches a transport that is wrapped by another.
 
@@ -9,7 +11,6 @@ export interface StatedLimit {
 class CallState {
   abandoned: { readonly reason: unknown } | undefined;
   abandonment: AbortController | undefined;
-  readonly onAbandon: (() => void)[] = [];
   statedLimit: StatedLimit | undefined;
   /** Set when a shutdown has cut the call off: whether that has interrupted its work. */
   cutOff: boolean | undefined;
@@ -47,7 +48,7 @@ export function abandon(signal: AbortSignal, reason: unknown = signal.reason): v
   const state = stateOf(signal);
   state.abandoned = { reason };
   state.abandonment?.abort(reason);
-  for (const callback of state.onAbandon) callback();
+  signal.dispatchEvent(new Event('abandon'));
 }
 
 /** Returns a signal that aborts when the call is abandoned, and not when it is merely asked to stop. */
@@ -89,8 +90,9 @@ export function unlessAbandoned<T>(
       reject(state.abandoned?.reason);
     };
     if (state.abandoned !== undefined) return giveUp();
-    // Keep the callback after `work` ends, because COMMIT or ROLLBACK can hang too. It is freed with the signal.
-    state.onAbandon.push(() => {
+    // Keep the listener after `work` ends, because COMMIT or ROLLBACK can hang too. It is freed with the signal.
+    setMaxListeners(0, signal);
+    signal.addEventListener('abandon', () => {
       if (state.cutOff !== undefined && isCommitting()) return;
       onAbandon();
       giveUp();
