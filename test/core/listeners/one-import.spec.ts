@@ -23,10 +23,10 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { captureLog } from '../../../support/capture-log.js';
-import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../../support/database.js';
-import { eventually } from '../../../support/eventually.js';
-import { ItemSold, Mail, routedTo, Stock, sell } from '../listener-app.js';
+import { captureLog } from '../../support/capture-log.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
+import { eventually } from '../../support/eventually.js';
+import { ItemSold, Mail, routedTo, Stock, sell } from './listener-app.js';
 
 type Imports = NonNullable<ModuleMetadata['imports']>;
 
