@@ -3,9 +3,9 @@ import type { DestinationOptions, Transport } from 'nestjs-transactional-outbox'
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SCHEDULES, startOnSchedule } from '../../../support/cron.js';
-import { noted, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../../support/outbox-app.js';
-import { type RecordingServer, startRecordingServer } from '../../../support/recording-server.js';
+import { SCHEDULES, startOnSchedule } from '../../support/cron.js';
+import { noted, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
+import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
 const EVENTS = 300;
 

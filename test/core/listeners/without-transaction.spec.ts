@@ -23,10 +23,10 @@ import { drain } from 'nestjs-transactional-outbox/testing';
 import { tap } from 'rxjs';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
-import { byHand } from '../../../support/by-hand.js';
-import { eventually } from '../../../support/eventually.js';
-import { ItemSold, routedTo, type Setup, sell, useApplications } from '../listener-app.js';
-import { automatic, recordingListener } from '../recording-listener.js';
+import { byHand } from '../../support/by-hand.js';
+import { eventually } from '../../support/eventually.js';
+import { ItemSold, routedTo, type Setup, sell, useApplications } from './listener-app.js';
+import { automatic, recordingListener } from './recording-listener.js';
 
 @OutboxEvent('parcel.moved', { aggregate: 'parcel', ordered: true })
 class ParcelMoved {
