@@ -23,6 +23,13 @@ export function codeBlocks(language: string): CodeBlock[] {
   return [...pages()].flatMap(([path, text]) => blocksOf(path, text)).filter((block) => block.language === language);
 }
 
+/** The manual's settings for PgBouncer. Without them, a test would run in session mode and could still pass. */
+export function poolerSettings(): string {
+  const block = codeBlocks('ini').find(({ text }) => text.includes('pool_mode = transaction'));
+  if (block === undefined) throw new Error('the manual has no ini block with "pool_mode = transaction"');
+  return block.text;
+}
+
 function markdownBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.md'))

@@ -1,7 +1,7 @@
 import { type OutboxRootOptions, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
-import { codeBlocks } from '../docs/pages.js';
+import { poolerSettings } from '../docs/pages.js';
 import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -12,7 +12,7 @@ import { startTcpProxy } from '../support/tcp-proxy.js';
 import { hasQueued, isReading, relayRow } from '../support/wal-app.js';
 
 const PACKAGE = 'pg-logical-replication';
-const POOLER_SETTINGS = codeBlocks('ini')[0]?.text ?? '';
+const POOLER_SETTINGS = poolerSettings();
 
 let server: LogicalServer;
 let database: TestDatabase;

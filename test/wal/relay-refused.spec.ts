@@ -4,7 +4,7 @@ import { type OutboxRootOptions, RelayService } from 'nestjs-transactional-outbo
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
-import { codeBlocks } from '../docs/pages.js';
+import { poolerSettings } from '../docs/pages.js';
 import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, serverVersion, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -14,7 +14,7 @@ import { closeWalApp, hasQueued, isReading, relayRow } from '../support/wal-app.
 
 const CHANGE = { by: 'test', reason: 'to see it' };
 /** What the documentation tells people to write. */
-const [DOCUMENTED] = codeBlocks('ini').map(({ text }) => text);
+const DOCUMENTED = poolerSettings();
 const POLLED = 'cannot switch to the WAL relay, polling continues';
 
 const emit = (app: OutboxApp, number = 1): Promise<unknown> =>

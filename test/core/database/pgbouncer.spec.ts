@@ -8,7 +8,7 @@ import { DataSourceClient } from '../../../libs/outbox/src/core/database/applica
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { WakeUpListener } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { detectPooler } from '../../../libs/outbox/src/core/support/detect-pooler.js';
-import { codeBlocks } from '../../docs/pages.js';
+import { poolerSettings } from '../../docs/pages.js';
 import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, createPool, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
@@ -18,7 +18,7 @@ import { mayLackPgBouncer, type PgBouncer, startPgBouncer } from '../../support/
 
 const HOUR_MS = 3_600_000;
 /** What the documentation tells people to write. */
-const DOCUMENTED = codeBlocks('ini').find(({ text }) => text.includes('pool_mode'))?.text;
+const DOCUMENTED = poolerSettings();
 const LISTENERS = `select pid from pg_stat_activity
   where datname = current_database() and application_name like '%:outbox-listen' and query like 'listen%'`;
 
@@ -133,7 +133,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
   });
 
   it('in session mode, wake-ups arrive and no warning is logged', async () => {
-    await pool(`pool_mode = session\n${DOCUMENTED?.replace(/^pool_mode.*$/m, '')}`);
+    await pool(`pool_mode = session\n${DOCUMENTED.replace(/^pool_mode.*$/m, '')}`);
     const emitter = await start({ dispatcher: { enabled: false } });
     const dispatching = await start({ dispatcher: { schedule: 'loop', pollIntervalMs: HOUR_MS } });
     await eventually(async () => expect(await database.query(LISTENERS)).toHaveLength(1));
