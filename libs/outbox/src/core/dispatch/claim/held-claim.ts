@@ -79,7 +79,7 @@ export class LeaseKeeper {
     /** Aborts when the shutdown grace period ends, which also interrupts the publishes. */
     private readonly cutOff: AbortSignal,
   ) {
-    // Each running publish adds an abort listener.
+    // A transport may add an abort listener for each delivery that waits for a slot.
     setMaxListeners(0, this.interruption.signal);
     cutOff.addEventListener('abort', this.onCutOff, { once: true });
     if (cutOff.aborted) this.onCutOff();
