@@ -1,7 +1,7 @@
 import { ConfigurationError } from '../support/errors.js';
 
 /** The version in package.json, which a bundled application does not have. A test compares the two. */
-export const VERSION = '0.11.0';
+export const VERSION = '0.12.0';
 
 const PREFIX = 'nestjs-transactional-outbox/';
 
