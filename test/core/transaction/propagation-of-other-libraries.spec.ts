@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { createRequire } from 'node:module';
 import { Injectable } from '@nestjs/common';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
@@ -280,7 +281,46 @@ describe.each([
     expect(await effects()).toEqual(['audit']);
   });
 
+  // typeorm-transactional 0.6 restores the runner's query() when its method returns.
+  if (setting === 'with')
+    it('an unawaited call that fails after its caller has returned leaves no writes', async () => {
+      const started = gate();
+      const returned = gate();
+      let outcome: Promise<unknown> | undefined;
+      const outer = transactional('REQUIRED', async () => {
+        await write('caller');
+        outcome = decorated(async () => {
+          started.open();
+          await returned.opened;
+          await write('failed').then(fail);
+        }).catch((error) => error);
+        await started.opened;
+        setImmediate(returned.open);
+      });
+      await outer;
+      expect([await outcome, await effects()]).toEqual([failure, ['caller']]);
+    });
+
   if (name === 'nestjs-cls') return;
+
+  it.each(['0.4.1', '1.0.0'])('version %s fails the start, unless the DataSource is not registered', async (other) => {
+    const manifest = createRequire(import.meta.url)('typeorm-transactional/package.json');
+    const { version } = manifest;
+    manifest.version = other;
+    onTestFinished(() => void Object.assign(manifest, { version }));
+    const { database } = app;
+    await (await startOutboxApp({ database })).close();
+
+    const dataSource = await new DataSource({ type: 'postgres', url: database.url }).initialize();
+    onTestFinished(async () => {
+      deleteDataSourceByName('second');
+      if (dataSource.isInitialized) await dataSource.destroy();
+    });
+    addTransactionalDataSource({ name: 'second', dataSource });
+    await expect(startOutboxApp({ database, dataSource })).rejects.toThrow(
+      new RegExp(`${other} is not supported.*npm install typeorm-transactional@0.6`),
+    );
+  });
 
   it("the commit and rollback hooks of a second DataSource fire for that DataSource's own transaction", async () => {
     const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();

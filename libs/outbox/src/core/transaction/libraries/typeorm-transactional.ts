@@ -3,12 +3,14 @@ import { EventEmitter } from 'node:events';
 import { Module } from 'node:module';
 import { join } from 'node:path';
 import { Logger } from '@nestjs/common';
-import type { DataSource, EntityManager } from 'typeorm';
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { ConfigurationError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
 import { enlisted, markHookedOnce } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
+import { restoreQueryHook } from '../typeorm/runner-hooks.js';
 
 /** The synchronous start of one `storage.run()`. */
 interface Run {
@@ -30,14 +32,18 @@ export function hasTypeormTransactional(dataSource: DataSource): boolean {
   return MARK in dataSource;
 }
 
-/** Does nothing unless the application has registered the DataSource with typeorm-transactional. */
+/**
+ * Does nothing unless the application has registered the DataSource with typeorm-transactional.
+ *
+ * @throws ConfigurationError if the installed version is not supported.
+ */
 export function connectTypeormTransactional(dataSource: DataSource): void {
   if (!hasTypeormTransactional(dataSource) || connected.has(dataSource)) return;
-  connected.add(dataSource);
   const found = loadPackage();
+  connected.add(dataSource);
   if (found === undefined) {
     new Logger('Outbox').warn(
-      'typeorm-transactional is in use, but is bundled or is not version 0.5. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
+      'typeorm-transactional is in use, but is bundled. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
     );
   } else if (markHookedOnce(found.storage)) new StorageHooks(found).install();
 }
@@ -65,6 +71,7 @@ class StorageHooks {
     });
     wrapMethod(storage, 'set', (set, self, args) => {
       if (args[0] === HOOKS_KEY) this.leaveTransaction(Object(args[1]));
+      else if (args[1] === null) keepHooks(storage.get(String(args[0])));
       return set.apply(self, args);
     });
   }
@@ -132,6 +139,12 @@ class StorageHooks {
   }
 }
 
+/** Version 0.6 wraps `query()` while a method runs. It then puts the earlier one back, and clears the stored manager. */
+function keepHooks(stored: unknown): void {
+  const runner: QueryRunner | undefined = Object(stored).queryRunner;
+  if (runner) restoreQueryHook(runner);
+}
+
 function innermostScope(): Scope | undefined {
   return currentScopes().find((scope) => MARK in scope.dataSource && scope.activeOrOutcome() !== 'committed');
 }
@@ -147,7 +160,7 @@ export interface Storage {
   run(callback: () => unknown): unknown;
 }
 
-/** The internals of typeorm-transactional 0.5. It has no public way to learn of a transaction that it did not open. */
+/** The internals of typeorm-transactional 0.5 and 0.6. It has no public way to learn of a transaction that it did not open. */
 interface Package {
   readonly storage: Storage;
   dataSourceOfKey(key: string): DataSource | undefined;
@@ -161,11 +174,16 @@ interface Enums {
 
 /** Loads the application's initialized copy of typeorm-transactional, which is not a dependency of this library. */
 function loadPackage(): Package | undefined {
+  let unsupported: string | undefined;
   for (const base of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {
       // webpack would replace the call of an imported createRequire() with undefined.
       const load = Module.createRequire(base);
-      if (!load('typeorm-transactional/package.json').version.startsWith('0.5.')) continue;
+      const { version } = load('typeorm-transactional/package.json');
+      if (!/^0\.[56]\./.test(version)) {
+        unsupported = version;
+        continue;
+      }
       const { getTransactionalContext, getDataSourceByName } = load('typeorm-transactional/dist/common/index.js');
       const enums: Enums = load('typeorm-transactional/dist/enums/propagation.js');
       const storage: Storage = getTransactionalContext();
@@ -178,7 +196,10 @@ function loadPackage(): Package | undefined {
       // Not installed there, or not initialized. The caller warns if no copy is found.
     }
   }
-  return undefined;
+  if (unsupported === undefined) return undefined;
+  throw new ConfigurationError(
+    `typeorm-transactional ${unsupported} is not supported: inside @EmitsEvent and handlers, REQUIRES_NEW would join the transaction, and commit hooks would run before its outcome is known. Run "npm install typeorm-transactional@0.6".`,
+  );
 }
 
 /**

@@ -79,8 +79,13 @@ export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
   const scope = scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
   // A test that restores its spy also removes the hook. While a call is open, the hook must stay absent, because that is
   // how SavepointCommands learns that the call's writes are unknown.
-  if (UNHOOKED in runner.query && scope.transaction.stack.isEmpty) hookQuery(runner);
+  if (scope.transaction.stack.isEmpty) restoreQueryHook(runner);
   return scope;
+}
+
+/** Installs the hook again if other code has put back the `query()` that the runner had before it. */
+export function restoreQueryHook(runner: QueryRunner): void {
+  if (UNHOOKED in runner.query && rootOf(runner) !== undefined) hookQuery(runner);
 }
 
 export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
