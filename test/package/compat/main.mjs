@@ -1,7 +1,8 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { installServer } from '../../../support/local-servers/dist/index.js';
 import { Application } from './application.mjs';
 import { installLocked } from './locks.mjs';
 import { applications, rows } from './matrix.mjs';
@@ -67,13 +68,13 @@ function readArguments() {
 
 async function installPrograms() {
   say('installs Node and PostgreSQL');
-  for (const [name, program] of [
-    ['node', 'nodejs'],
-    ['postgres', 'postgresql'],
-  ]) {
-    for (const major of new Set(chosen.map((row) => row[name]))) {
-      await workshop.installProgram(`${name}-${major}`, `${program}=${major}`);
-    }
+  for (const major of new Set(chosen.map(({ node }) => node))) {
+    await workshop.installProgram(`node-${major}`, `nodejs=${major}`);
+  }
+  for (const major of new Set(chosen.map(({ postgres }) => postgres))) {
+    // conda-forge does not have version 19.
+    if (major === '19') await symlink(await installServer('postgresql-19'), join(servers.folder, 'postgres-19'));
+    else await workshop.installProgram(`postgres-${major}`, `postgresql=${major}`);
   }
 }
 

@@ -97,5 +97,5 @@ export const rows = [
   ...['20', '24', '26'].flatMap((node) =>
     ['nest-12', 'nest-11'].map((name) => row(`${name}-node-${node}`, name, { node })),
   ),
-  ...['14', '15', '16', '17'].map((postgres) => row(`postgres-${postgres}`, 'nest-12', { postgres })),
+  ...['14', '15', '16', '17', '19'].map((postgres) => row(`postgres-${postgres}`, 'nest-12', { postgres })),
 ];
