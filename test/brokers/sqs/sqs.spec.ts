@@ -42,7 +42,7 @@ function declareTests({ start }: (typeof SQS_EMULATORS)[number]): void {
   const take = async (queue: string, count: number): Promise<HeldEvent[]> => {
     const events: HeldEvent[] = [];
     const deadline = performance.now() + 10_000;
-    for (let isEmpty = false; !isEmpty || events.length < count; ) {
+    for (let isEmpty = false; !isEmpty || events.length < count;) {
       if (performance.now() > deadline) throw new Error(`${events.length} of ${count} events came`);
       const received = await client.send(
         new ReceiveMessageCommand({ QueueUrl: urls.get(queue), MaxNumberOfMessages: 10, WaitTimeSeconds: 0 }),

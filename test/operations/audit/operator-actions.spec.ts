@@ -87,7 +87,7 @@ describe('what operators have done', () => {
         select '2020-01-31'::timestamptz + n % 3 * interval '1 second', 'anna', 'discard', '${table}' || n, '{"ids": ["7"]}', 1 from generate_series(1, 6) n`);
     }
     const reasons: string[] = [];
-    for (let flags: string[] | undefined = []; flags !== undefined; ) {
+    for (let flags: string[] | undefined = []; flags !== undefined;) {
       const { operations, next } = JSON.parse((await app.cli('operations', '--json', '--limit', '5', ...flags)).out);
       reasons.push(...operations.map(({ reason }: { reason: string }) => reason));
       flags = next && ['--after', next];

@@ -40,7 +40,7 @@ function printed(start: string): string {
 function noise(bytes: number): string {
   const limits = [0x80, 0x80, 0x80, 0x80, 0x80, 0x800, 0x800, 0xd800];
   let text = '';
-  for (let size = 0; size < bytes; ) {
+  for (let size = 0; size < bytes;) {
     const character = String.fromCodePoint(randomInt(0x20, limits[randomInt(limits.length)] ?? 0x80));
     size += Buffer.byteLength(JSON.stringify(character)) - 2;
     text += character;

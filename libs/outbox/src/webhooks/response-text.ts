@@ -78,7 +78,7 @@ function withoutEscapes(original: string): { text: string; offsets: number[] } {
 
 function* occurrencesOf(secret: string, text: string): Iterable<number> {
   const start = secret.slice(0, SHORTEST_PART);
-  for (let index = text.indexOf(start); index >= 0; ) {
+  for (let index = text.indexOf(start); index >= 0;) {
     // A response that breaks off can end with the start of a secret.
     const isFound = secret.startsWith(text.slice(index, index + secret.length));
     if (isFound) yield index;

@@ -268,7 +268,7 @@ export class ScheduledEvents {
   }
 
   private async promoteBatches(): Promise<number> {
-    for (let total = 0; ; ) {
+    for (let total = 0; ;) {
       const { promoted, waitMs } = await this.promoteBatch();
       total += promoted;
       if (waitMs > 0) return total;

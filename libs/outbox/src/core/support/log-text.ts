@@ -124,7 +124,7 @@ function aggregatedIn(thrown: unknown, described: Set<unknown>): string[] {
 
 function causesOf(thrown: unknown): unknown[] {
   const causes = [thrown];
-  for (let cause = readProperty(thrown, 'cause'); cause !== undefined && causes.length < MAX_CAUSES; ) {
+  for (let cause = readProperty(thrown, 'cause'); cause !== undefined && causes.length < MAX_CAUSES;) {
     causes.push(cause);
     cause = readProperty(cause, 'cause');
   }

@@ -103,7 +103,7 @@ export class BackfillRun {
   private async queueUnordered(): Promise<void> {
     const { reader, names } = this.store;
     const { selection, signal } = this.settings;
-    for (let afterId: string | undefined; !signal.aborted; ) {
+    for (let afterId: string | undefined; !signal.aborted;) {
       const values = sql.READ_UNORDERED.values({ ...selection, limit: UNORDERED_PAGE, afterId });
       const ids = (await reader.query(sql.readUnorderedSql(names), values)).rows.map(({ id }) => String(id));
       for await (const batch of this.paced(ids)) await this.queueBatch(batch);
@@ -116,7 +116,7 @@ export class BackfillRun {
     const { allowOutOfOrder, signal } = this.settings;
     Object.assign(this.result, { outOfOrder: 0, unsettled: 0 });
     this.heldKey = undefined;
-    for (let last: OrderedEvent | undefined; !signal.aborted; ) {
+    for (let last: OrderedEvent | undefined; !signal.aborted;) {
       const mark = await this.markPage();
       const isPageComplete = await this.waitForEmitters();
       const page = await this.readOrdered(last);

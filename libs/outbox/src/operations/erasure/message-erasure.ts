@@ -98,7 +98,7 @@ async function readUnattributed(
 ): Promise<{ own: unknown[]; unknown: number }> {
   const own: unknown[] = [];
   let unknown = 0;
-  for (let after: unknown = 0; after !== undefined; ) {
+  for (let after: unknown = 0; after !== undefined;) {
     const rows = await query(queries.listUnattributedSql, after);
     for (const row of rows) {
       const digest = aggregateDigest(read(toRawMessage(row)));

@@ -207,7 +207,7 @@ export async function withCaused(
   traced: readonly string[] = [],
 ): Promise<Selection> {
   const found = new Set([...own, ...traced]);
-  for (let causes = [...found]; causes.length > 0; ) {
+  for (let causes = [...found]; causes.length > 0;) {
     causes = (await causedBy(causes)).filter((id) => !found.has(id));
     for (const id of causes) found.add(id);
     if (!includeCaused) break;

@@ -80,7 +80,7 @@ export class AggregateTypePruning {
       startedAt,
     };
     let heldChain = '';
-    for (let afterPlace: string | undefined = ''; afterPlace !== undefined; ) {
+    for (let afterPlace: string | undefined = ''; afterPlace !== undefined;) {
       const places: string[] = await this.scan(expiry, afterPlace, request.lockTimeoutMs, signal);
       for (let from = 0; from < places.length && !signal?.aborted; from += request.batchSize) {
         const values = PRUNE_PLACES.values({
@@ -120,7 +120,7 @@ export class AggregateTypePruning {
     signal: AbortSignal | undefined,
   ): Promise<string[]> {
     let places: string[] = [];
-    for (let beforeId: string | undefined = HIGHEST_ID; beforeId !== undefined; ) {
+    for (let beforeId: string | undefined = HIGHEST_ID; beforeId !== undefined;) {
       if (signal?.aborted) return [];
       const values = READ_PAGE.values({ ...expiry, beforeId, afterPlace });
       const page: Page = await inLibraryTransaction(this.dataSource, (client) =>

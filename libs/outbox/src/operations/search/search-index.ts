@@ -36,7 +36,7 @@ export class SearchIndex {
 
   /** Reads the catalog before each step, because partitions come and go during a long build. */
   private async createPart(part: IndexPart, builder: SqlClient): Promise<void> {
-    for (let attempts = 0; attempts < LOCK_ATTEMPTS; ) {
+    for (let attempts = 0; attempts < LOCK_ATTEMPTS;) {
       const step = await unlessDropped(this.client, this.names, () => this.takeStep(part, builder));
       if (step === 'none left') return;
       if (step === 'attach') attempts += 1;

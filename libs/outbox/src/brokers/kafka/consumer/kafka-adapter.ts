@@ -272,7 +272,7 @@ class ConsumerWatch {
     this.reportDown('crashed', describeError(error));
     // If the application has set `restartOnFailure`, that function decides whether the consumer restarts.
     if (restart || this.server.options.consumer?.retry?.restartOnFailure !== undefined) return;
-    for (let isRunning = false; !isRunning && !signal.aborted; ) {
+    for (let isRunning = false; !isRunning && !signal.aborted;) {
       await waitFor(RESTART_DELAY_MS, signal);
       isRunning = !signal.aborted && (await this.restart());
     }

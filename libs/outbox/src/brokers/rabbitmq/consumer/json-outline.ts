@@ -75,7 +75,7 @@ export class JsonOutline {
 /** Splits an object into its members. Undefined if it has too many, has no end, or is followed by more text. */
 async function membersOf(json: Buffer, limit: number): Promise<Member[] | undefined> {
   const members: Member[] = [];
-  for (let start = json.indexOf(OPEN_OBJECT) + 1; members.length < limit; ) {
+  for (let start = json.indexOf(OPEN_OBJECT) + 1; members.length < limit;) {
     const colon = await endOfValue(json, start);
     if (json[colon] !== COLON || colon - start > MAX_VALUE_BYTES) return undefined;
     const end = await endOfValue(json, colon + 1);

@@ -27,7 +27,7 @@ export class ServerActivities {
 
   /** Resolves after `signal` aborts. Never rejects. */
   async repeat({ name, step, intervalMs }: Activity, signal: AbortSignal): Promise<void> {
-    for (let failures = 0; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted;) {
       try {
         await step(failures);
         if (signal.aborted) return;

@@ -208,7 +208,7 @@ export class FailedMessageStore {
   }
 
   private async *parkedErrors(): AsyncGenerator<SqlRow> {
-    for (let after: unknown = 0; after !== undefined; ) {
+    for (let after: unknown = 0; after !== undefined;) {
       const rows = await this.query(queries.listParkedErrorsSql, [after]);
       yield* rows;
       after = rows.at(-1)?.id;

@@ -39,7 +39,7 @@ export async function waitForPool<T>(pool: PgPool, wait: PoolWait<T>): Promise<T
   const count = (): number => progress.count + (wait.otherProgress?.() ?? 0);
   const requested = wait.request();
   while (wait.hasOtherDeadline?.()) if (await resolvesWithin(timeoutMs, requested)) return requested;
-  for (let seen = -1; seen !== count(); ) {
+  for (let seen = -1; seen !== count();) {
     seen = count();
     if (await resolvesWithin(timeoutMs, requested, wait)) return requested;
   }

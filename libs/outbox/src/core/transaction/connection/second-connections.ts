@@ -122,7 +122,7 @@ async function limitLockWait(
   const findStalled = (): Promise<TrackedTransaction[]> =>
     stalledBy(ended, 'a statement on a second connection', holders);
   const watch = async (): Promise<void> => {
-    for (let stalled = await findStalled(); stalled.length > 0; ) {
+    for (let stalled = await findStalled(); stalled.length > 0;) {
       cancellation = cancelIfBlocked(dataSource, runner, sql, ended, stalled).catch(() => false); // no client for the probe
       stalled = (await cancellation) ? [] : await findStalled();
     }

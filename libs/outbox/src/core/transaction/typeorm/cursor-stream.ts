@@ -110,7 +110,7 @@ class CursorStream extends Readable {
     });
     try {
       await this.fetchUpTo(BATCHES_AHEAD);
-      for (let seen = -1; this.isOpen && this.readableFlowing !== null && seen !== this.pushed; ) {
+      for (let seen = -1; this.isOpen && this.readableFlowing !== null && seen !== this.pushed;) {
         seen = this.pushed;
         await resolvesWithin(this.scope.transaction.timeoutMs, closed);
       }
