@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Expose } from 'class-transformer';
-import { IsOptional } from 'class-validator';
+import { IsOptional, IsString } from 'class-validator';
 import {
   AggregateId,
   createEvent,
@@ -86,6 +86,14 @@ describe('a Date that its class does not declare', () => {
     class Signup {}
     expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: AT });
     expect(await receiveAs(new Signup())).toMatchObject({ trialEndsAt: TEXT });
+  });
+
+  it('stays a string in a copy of the class that declares a string', async () => {
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class AccountOpened {
+      @IsString() trialEndsAt: string;
+    }
+    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: TEXT });
   });
 
   it('stays a string in and after an upcast', async () => {

@@ -244,6 +244,16 @@ class Instant {
   }
 }
 
+/** Like a Decimal, whose JSON is its digits. */
+class Digits {
+  constructor(readonly text: string) {}
+
+  toJSON() {
+    return this.text;
+  }
+}
+
+const toTwoDigits = Transform(({ value }) => new Digits(Number(value).toFixed(2)));
 const asCents = Transform(({ value }) => value.cents, { toPlainOnly: true });
 const fromCents = Transform(({ value }) => new Amount(value), { toClassOnly: true });
 
@@ -314,6 +324,11 @@ it.each([
   ['a transform that removes a Date', eventWith(AT, [toNothing]), '"parsed: false"'],
   ['a transform that returns null', eventWith(5, [Transform(() => null)]), '"parsed: false"'],
   ['a transform that doubles a fraction', eventWith(0.1, [Transform(({ value }) => value * 2)]), '"parsed: false"'],
+  [
+    'a transform that multiplies digits',
+    eventWith(new Digits('12.5'), [Transform(({ value }) => new Digits(String(value * 100)))]),
+    '"parsed: false"',
+  ],
   ['a transform that adds a tenth', eventWith(0.2, [Transform(() => 0.3)]), '"parsed: false"'],
   [
     'a private field that toJSON() reads',
@@ -373,6 +388,8 @@ it.each<[string, object, unknown]>([
   ['a subclass that adds only fields', eventWith(new Labeled(), [Type(() => Priced)]), { base: 1, label: 'a' }],
   ['a constant fallback', eventWith(null, [Transform(({ value }) => value ?? 'none')]), 'none'],
   ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
+  ['digits that are rounded', eventWith(new Digits('23.7881'), [toTwoDigits]), new Digits('23.79')],
+  ['more digits than a number has', eventWith(new Digits('0.99999999999999999999'), [toTwoDigits]), new Digits('1.00')],
   ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
   ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude({ toClassOnly: true })]), undefined],
   ['an empty object with toJSON()', eventWith(new Changes(), [Type(() => Changes)]), expect.any(Changes)],
@@ -472,6 +489,29 @@ it('a circular value that toJSON() omits does not fail the emit of a class with 
   const page = new Page();
   page.menu.parent = page.menu;
   expect(await deliver(eventWith(page, [Type(() => Page)]))).toMatchObject({ value: { title: 'Home' } });
+});
+
+it('a back reference that toJSON() omits and a transform rebuilds does not fail an emit', async () => {
+  class Item {
+    constructor(
+      readonly sku: string,
+      readonly cart: Cart,
+    ) {}
+
+    toJSON() {
+      return { sku: this.sku };
+    }
+  }
+  class Cart {
+    readonly items: Item[];
+
+    constructor(items: { sku: string }[]) {
+      this.items = items.map(({ sku }) => new Item(sku, this));
+    }
+  }
+  const cart = new Cart([{ sku: 'a' }]);
+  const event = eventWith(cart, [Transform(({ value }) => new Cart(value.items))]);
+  expect(await deliver(event)).toMatchObject({ value: cart });
 });
 
 it('the id of an envelope does not count as the aggregate id, but a converted one does', async () => {

@@ -1,3 +1,4 @@
+import 'reflect-metadata';
 import { types } from 'node:util';
 import { isBundledName } from '../support/class-name.js';
 import { isComposite, isInstance, isObject } from './json.js';
@@ -36,6 +37,8 @@ export function datePathsFor({ name }: { readonly name: string }, headers: objec
 /** The paths of the dates that have come back as text. A plain object is not searched, because it keeps its JSON form. */
 export function findDates(event: object, instance: object): DatePath[] {
   const groups = new Map<string, DatePath[]>();
+  // A transform can rebuild a back reference.
+  const visited = new Set<object>();
   function visit(sent: unknown, received: unknown, path: DatePath): void {
     if (types.isDate(sent)) {
       if (received !== sent.toJSON()) return;
@@ -43,7 +46,8 @@ export function findDates(event: object, instance: object): DatePath[] {
       const group = groups.get(names) ?? [];
       group.push(path);
       groups.set(names, group);
-    } else if (isComposite(sent) && isComposite(received)) {
+    } else if (isComposite(sent) && isComposite(received) && !visited.has(received)) {
+      visited.add(received);
       for (const key of stepsInto(sent, received)) {
         if (isComposite(sent[key])) visit(sent[key], received[key], [...path, key]);
       }
@@ -63,10 +67,12 @@ function stepsInto(sent: object, received: object): DatePath {
   return Object.keys(sent).filter((key) => Object.hasOwn(received, key));
 }
 
-/** Turns the timestamps at these paths into Dates, and returns the instance. Any other value stays as it is. */
+/** Turns the timestamps at these paths into Dates, and returns the instance. Any other value stays, and so does a field that is declared as a string. */
 export function restoreDates(instance: object, paths: readonly DatePath[]): object {
   for (const path of paths) {
-    for (const [holder, key, text] of slotsAt(instance, path)) Reflect.set(holder, key, new Date(text));
+    for (const [holder, key, text] of slotsAt(instance, path)) {
+      if (Reflect.getMetadata('design:type', holder, String(key)) !== String) Reflect.set(holder, key, new Date(text));
+    }
   }
   return instance;
 }
