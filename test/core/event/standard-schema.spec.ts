@@ -229,6 +229,28 @@ describe('a schema at the emit', () => {
     await expect(emit(schema, value)).rejects.toThrow(/lacks .*password/);
   });
 
+  it('accepts the keys of a record that it trims or changes in case, unless two become one', async () => {
+    const headers = z.record(z.string().trim().toLowerCase(), either);
+    expect(await emit(headers, { Accept: ann, 'host ': ann })).toEqual({ Accept: ann, 'host ': ann });
+    await expect(emit(headers, { Accept: user })).rejects.toThrow('lacks value.Accept.password.');
+    await expect(emit(headers, { Accept: ann, accept: ann })).rejects.toThrow('lacks value.Accept.');
+  });
+
+  it('does not parse each node of a recursive value again to store a default beside it', async () => {
+    let runs = 0;
+    const leaf = z.number().refine(() => ++runs);
+    const tree: z.ZodType = z.lazy(() => z.union([leaf, z.array(tree)]));
+    const nested = Array.from({ length: 30 }).reduce((inner) => [inner], 1);
+    const schema = z.object({ unit: z.string().default('m'), nested: tree });
+    expect(await emit(schema, { nested })).toEqual({ unit: 'm', nested });
+    expect(runs).toBe(3);
+  });
+
+  it('stores a default inside a recursive value', async () => {
+    const node: z.ZodType = z.lazy(() => z.object({ unit: z.string().default('m'), next: node.optional() }));
+    expect(await emit(node, { unit: 'kg', next: {} })).toEqual({ unit: 'kg', next: { unit: 'm' } });
+  });
+
   it('accepts the keys that a Map or the items of a Set still have', async () => {
     expect(
       await emit(

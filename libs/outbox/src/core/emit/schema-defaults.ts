@@ -3,13 +3,18 @@ import type { SchemaResult, StandardSchema } from '../event/event-schema.js';
 import { copyJson, isComposite, isPlainObject, jsonOf } from '../event/json.js';
 import { validateWithDates, withDeclaredDates } from '../event/validation/schema-dates.js';
 import { shapeOf } from '../event/validation/schema-shape.js';
+import { fallbacksOf } from './generated-values.js';
 
 /** Returns valid JSON with the defaults that its schema's shape shows, or the same object if it lacks none. */
 export async function withDefaults(schema: unknown, json: unknown): Promise<unknown> {
   if (!isComposite(json)) return json;
   const shape = shapeOf(schema, 'input');
   if (shape.kind === 'union') return changeByOption(Object(schema), Object(shape.options), json, withDefaults);
-  if (shape.kind === 'lazy') return withDefaults(shape.resolve(json), json);
+  if (shape.kind === 'lazy') {
+    // A recursive value can be large, and each union in it would parse all that lies below.
+    const { value } = await parse(Object(schema), json);
+    return fallbacksOf(json, value).length > 0 ? withDefaults(shape.resolve(json), json) : json;
+  }
   let result = json;
   const complete = async (key: string, member: unknown): Promise<void> => {
     const value = Object.hasOwn(json, key) ? await withDefaults(member, json[key]) : await defaultOf(Object(member));

@@ -32,16 +32,29 @@ export function shownPath({ eventClass }: EventDefinition, path: string): string
   return mark === undefined ? path : `${mark}.*`;
 }
 
-/** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
+/**
+ * Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. A key that was only
+ * trimmed or changed in case is not missing.
+ */
 export function droppedKeys(input: unknown, output: unknown, parent = '', found: string[] = []): string[] {
   if (!isComposite(input)) return found;
   const members = membersByKey(output);
   const isList = Array.isArray(input);
+  let respelled: ReadonlyMap<string, string> | undefined;
   for (const key of Object.keys(input)) {
-    if (!isList && !(key in members)) found.push(parent + key);
-    else if (isComposite(input[key])) droppedKeys(input[key], members[key], `${parent}${isList ? '*' : key}.`, found);
+    let name: string | undefined = key;
+    if (!isList && !(key in members)) {
+      respelled ??= new Map(Object.keys(members).flatMap((one) => (one in input ? [] : [[spellingOf(one), one]])));
+      name = respelled.get(spellingOf(key));
+    }
+    if (name === undefined) found.push(parent + key);
+    else if (isComposite(input[key])) droppedKeys(input[key], members[name], `${parent}${isList ? '*' : key}.`, found);
   }
   return found;
+}
+
+function spellingOf(key: string): string {
+  return key.trim().toLowerCase();
 }
 
 function membersByKey(output: unknown): Record<string, unknown> {
