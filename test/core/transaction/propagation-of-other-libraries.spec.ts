@@ -20,7 +20,7 @@ import {
   runOnTransactionRollback,
   StorageDriver,
 } from 'typeorm-transactional';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runDetached } from '../../../libs/outbox/src/core/support/background.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -283,23 +283,34 @@ describe.each([
 
   // typeorm-transactional 0.6 restores the runner's query() when its method returns.
   if (setting === 'with')
-    it('an unawaited call that fails after its caller has returned leaves no writes', async () => {
-      const started = gate();
-      const returned = gate();
-      let outcome: Promise<unknown> | undefined;
-      const outer = transactional('REQUIRED', async () => {
-        await write('caller');
-        outcome = decorated(async () => {
-          started.open();
-          await returned.opened;
-          await write('failed').then(fail);
-        }).catch((error) => error);
-        await started.opened;
-        setImmediate(returned.open);
-      });
-      await outer;
-      expect([await outcome, await effects()]).toEqual([failure, ['caller']]);
-    });
+    it.each([false, true])(
+      'an unawaited call that fails after its caller has returned leaves no writes (wrapped runner: %s)',
+      async (isWrapped) => {
+        if (isWrapped) {
+          const create = app.dataSource.createQueryRunner.bind(app.dataSource);
+          const spy = vi.spyOn(app.dataSource, 'createQueryRunner').mockImplementation((mode) => {
+            const runner = create(mode);
+            return Object.assign(runner, { query: runner.query.bind(runner) });
+          });
+          onTestFinished(() => spy.mockRestore());
+        }
+        const started = gate();
+        const returned = gate();
+        let outcome: Promise<unknown> | undefined;
+        const outer = transactional('REQUIRED', async () => {
+          await write('caller');
+          outcome = decorated(async () => {
+            started.open();
+            await returned.opened;
+            await write('failed').then(fail);
+          }).catch((error) => error);
+          await started.opened;
+          setImmediate(returned.open);
+        });
+        await outer;
+        expect([await outcome, await effects()]).toEqual([failure, ['caller']]);
+      },
+    );
 
   if (name === 'nestjs-cls') return;
 
@@ -320,6 +331,23 @@ describe.each([
     await expect(startOutboxApp({ database, dataSource })).rejects.toThrow(
       new RegExp(`${other} is not supported.*npm install typeorm-transactional@0.6`),
     );
+  });
+
+  it('a copy of another version that the application has not loaded does not fail the start', async () => {
+    const load = createRequire(import.meta.url);
+    const [manifest, main] = [load('typeorm-transactional/package.json'), load.resolve('typeorm-transactional')];
+    const [{ version }, loaded] = [manifest, load.cache[main]];
+    manifest.version = '0.4.1';
+    delete load.cache[main];
+    const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
+    onTestFinished(() => {
+      Object.assign(manifest, { version });
+      load.cache[main] = loaded;
+      deleteDataSourceByName('second');
+    });
+    addTransactionalDataSource({ name: 'second', dataSource });
+    const starting = startOutboxApp({ database: app.database, dataSource });
+    await expect(starting.then((started) => started.close())).resolves.toBeUndefined();
   });
 
   it("the commit and rollback hooks of a second DataSource fire for that DataSource's own transaction", async () => {

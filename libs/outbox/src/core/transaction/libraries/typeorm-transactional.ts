@@ -10,7 +10,7 @@ import { type AmbientContext, ambient, contextOutside, contextWith, outsideTrans
 import { enlisted, markHookedOnce } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
-import { restoreQueryHook } from '../typeorm/runner-hooks.js';
+import { markUnhooked, restoreQueryHook } from '../typeorm/runner-hooks.js';
 
 /** The synchronous start of one `storage.run()`. */
 interface Run {
@@ -43,7 +43,7 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
   connected.add(dataSource);
   if (found === undefined) {
     new Logger('Outbox').warn(
-      'typeorm-transactional is in use, but is bundled. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
+      'typeorm-transactional is in use, but is bundled or cannot be found. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
     );
   } else if (markHookedOnce(found.storage)) new StorageHooks(found).install();
 }
@@ -71,7 +71,7 @@ class StorageHooks {
     });
     wrapMethod(storage, 'set', (set, self, args) => {
       if (args[0] === HOOKS_KEY) this.leaveTransaction(Object(args[1]));
-      else if (args[1] === null) keepHooks(storage.get(String(args[0])));
+      else keepQueryHook(args[1], storage.get(String(args[0])));
       return set.apply(self, args);
     });
   }
@@ -139,10 +139,12 @@ class StorageHooks {
   }
 }
 
-/** Version 0.6 wraps `query()` while a method runs. It then puts the earlier one back, and clears the stored manager. */
-function keepHooks(stored: unknown): void {
-  const runner: QueryRunner | undefined = Object(stored).queryRunner;
-  if (runner) restoreQueryHook(runner);
+/** Version 0.6 stores a method's manager, and wraps its `query()`. Afterwards, it puts the earlier one back, and stores null. */
+function keepQueryHook(stored: unknown, replaced: unknown): void {
+  const runner: QueryRunner | undefined = Object(stored ?? replaced).queryRunner;
+  if (!runner) return;
+  if (stored === null) restoreQueryHook(runner);
+  else markUnhooked(runner);
 }
 
 function innermostScope(): Scope | undefined {
@@ -175,13 +177,14 @@ interface Enums {
 /** Loads the application's initialized copy of typeorm-transactional, which is not a dependency of this library. */
 function loadPackage(): Package | undefined {
   let unsupported: string | undefined;
-  for (const base of [import.meta.url, join(process.cwd(), 'package.json')]) {
+  for (const base of [import.meta.url, join(process.cwd(), 'package.json'), String(process.argv[1])]) {
     try {
       // webpack would replace the call of an imported createRequire() with undefined.
       const load = Module.createRequire(base);
       const { version } = load('typeorm-transactional/package.json');
       if (!/^0\.[56]\./.test(version)) {
-        unsupported = version;
+        // In a monorepo, this can be the copy of another application.
+        if (load.resolve('typeorm-transactional') in load.cache) unsupported = version;
         continue;
       }
       const { getTransactionalContext, getDataSourceByName } = load('typeorm-transactional/dist/common/index.js');
