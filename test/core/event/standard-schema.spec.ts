@@ -231,9 +231,15 @@ describe('a schema at the emit', () => {
 
   it('accepts the keys of a record that it trims or changes in case, unless two become one', async () => {
     const headers = z.record(z.string().trim().toLowerCase(), either);
-    expect(await emit(headers, { Accept: ann, 'host ': ann })).toEqual({ Accept: ann, 'host ': ann });
-    await expect(emit(headers, { Accept: user })).rejects.toThrow('lacks value.Accept.password.');
+    expect(await emit(headers, { Constructor: ann, 'host ': ann })).toEqual({ Constructor: ann, 'host ': ann });
+    await expect(emit(headers, { Accept: user })).rejects.toThrow('lacks value.Accept.');
     await expect(emit(headers, { Accept: ann, accept: ann })).rejects.toThrow('lacks value.Accept.');
+    await expect(emit(headers, { Accept: ann, ACCEPT: ann })).rejects.toThrow('lacks value.ACCEPT.');
+  });
+
+  it('refuses a dropped key beside a default with a similar name', async () => {
+    const schema = z.preprocess((value) => ({ ...Object(value) }), z.object({ userId: z.string().default('guest') }));
+    await expect(emit(schema, { userID: 'u7' })).rejects.toThrow('lacks value.userID.');
   });
 
   it('does not parse each node of a recursive value again to store a default beside it', async () => {

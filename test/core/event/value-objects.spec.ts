@@ -329,6 +329,7 @@ it.each([
     eventWith(new Digits('12.5'), [Transform(({ value }) => new Digits(String(value * 100)))]),
     '"parsed: false"',
   ],
+  ['a text that gains a fee', eventWith('9.70', [Transform(() => '10.00')]), '"parsed: false"'],
   ['a transform that adds a tenth', eventWith(0.2, [Transform(() => 0.3)]), '"parsed: false"'],
   [
     'a private field that toJSON() reads',
@@ -390,6 +391,13 @@ it.each<[string, object, unknown]>([
   ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
   ['digits that are rounded', eventWith(new Digits('23.7881'), [toTwoDigits]), new Digits('23.79')],
   ['more digits than a number has', eventWith(new Digits('0.99999999999999999999'), [toTwoDigits]), new Digits('1.00')],
+  ['digits with an exponent', eventWith(new Digits('4e-17'), [toTwoDigits]), new Digits('0.00')],
+  ['whole digits', eventWith(new Digits('12'), [toTwoDigits]), new Digits('12.00')],
+  [
+    'digits that are rounded to 18 places',
+    eventWith(new Digits('0.00033333333333333333333'), [Transform(({ value }) => new Digits(value.slice(0, 20)))]),
+    new Digits('0.000333333333333333'),
+  ],
   ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
   ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude({ toClassOnly: true })]), undefined],
   ['an empty object with toJSON()', eventWith(new Changes(), [Type(() => Changes)]), expect.any(Changes)],

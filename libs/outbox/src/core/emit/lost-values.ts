@@ -133,7 +133,7 @@ class ValueCheck {
   private compareJson({ stored, received }: Journey, path: string): void {
     const json = jsonOf(() => received);
     if (hasOtherKinds(stored, json)) throw notRestored(path);
-    this.refuseRepeatedTransform({ sent: stored, stored, received: json }, path);
+    this.refuseRepeatedTransform({ sent: stored, stored: numberIn(stored), received: numberIn(json) }, path);
   }
 
   private refuseRepeatedTransform({ stored, received }: Journey, path: string): void {
@@ -192,6 +192,11 @@ function hasOtherKinds(stored: unknown, json: unknown): boolean {
   if (stored === null) return false;
   if (kindOf(stored) !== kindOf(json)) return true;
   return isComposite(stored) && Object.keys(stored).some((key) => hasOtherKinds(stored[key], Object(json)[key]));
+}
+
+/** The JSON of a Decimal is its digits, which may be rounded like a number. */
+function numberIn(json: unknown): unknown {
+  return typeof json === 'string' && /^-?\d+(\.\d+)?(e[+-]\d+)?$/.test(json) ? Number(json) : json;
 }
 
 function kindOf(value: unknown): string {

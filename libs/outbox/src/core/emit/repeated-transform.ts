@@ -2,8 +2,6 @@ import { types } from 'node:util';
 import { isPlainObject } from '../event/json.js';
 import { parseTimestamp } from '../event/validation/instantiate.js';
 
-const FRACTION = /^-?\d+\.\d+$/;
-
 /**
  * The paths at which a transform, such as one from euros to cents, has changed a value but kept its type. A request pipe may
  * have applied it already, which the payload does not show. The transform is not run on its own output to find out, because
@@ -22,11 +20,7 @@ export function changedPaths(input: unknown, output: unknown, path = '', found: 
 
 /** Trimming, rounding, and a change of case or of time zone do no harm twice. */
 function mayChangeAgain(input: unknown, output: unknown): boolean {
-  if (typeof input === 'string' && typeof output === 'string') {
-    // The JSON of a Decimal is its digits.
-    if (FRACTION.test(input)) return Number(input) !== Number(output) && !isRounded(Number(input), Number(output));
-    return normalized(input) !== normalized(output);
-  }
+  if (typeof input === 'string' && typeof output === 'string') return normalized(input) !== normalized(output);
   if (typeof input === 'number' && typeof output === 'number') return !isRounded(input, output);
   if (types.isDate(output)) return (parseTimestamp(input) ?? output).getTime() !== output.getTime();
   return typeof input === 'boolean' && typeof output === 'boolean';
@@ -34,7 +28,7 @@ function mayChangeAgain(input: unknown, output: unknown): boolean {
 
 function isRounded(input: number, output: number): boolean {
   const fits = (value: number, places: number): boolean => Number(value.toFixed(places)) === value;
-  const places = [...Array(16).keys()].find((count) => fits(output, count));
+  const places = [...Array(21).keys()].find((count) => fits(output, count));
   return places !== undefined && !fits(input, places) && Math.abs(input - output) < 10 ** -places;
 }
 

@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { logLine } from '../../support/log-text.js';
 import type { EventDefinition } from '../definition.js';
-import { isComposite } from '../json.js';
+import { isComposite, type JsonObject } from '../json.js';
 import { marksOf } from '../sensitive-marks.js';
 
 /** Limits the paths that are remembered per class, because a dictionary can have new keys in every event. */
@@ -32,29 +33,29 @@ export function shownPath({ eventClass }: EventDefinition, path: string): string
   return mark === undefined ? path : `${mark}.*`;
 }
 
-/**
- * Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. A key that was only
- * trimmed or changed in case is not missing.
- */
+/** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
 export function droppedKeys(input: unknown, output: unknown, parent = '', found: string[] = []): string[] {
   if (!isComposite(input)) return found;
   const members = membersByKey(output);
   const isList = Array.isArray(input);
-  let respelled: ReadonlyMap<string, string> | undefined;
+  const missing: string[] = [];
   for (const key of Object.keys(input)) {
-    let name: string | undefined = key;
-    if (!isList && !(key in members)) {
-      respelled ??= new Map(Object.keys(members).flatMap((one) => (one in input ? [] : [[spellingOf(one), one]])));
-      name = respelled.get(spellingOf(key));
-    }
-    if (name === undefined) found.push(parent + key);
-    else if (isComposite(input[key])) droppedKeys(input[key], members[name], `${parent}${isList ? '*' : key}.`, found);
+    if (!isList && !(key in members)) missing.push(key);
+    else if (isComposite(input[key])) droppedKeys(input[key], members[key], `${parent}${isList ? '*' : key}.`, found);
   }
+  if (missing.length > 0) for (const key of notRespelled(missing, input, members)) found.push(parent + key);
   return found;
 }
 
-function spellingOf(key: string): string {
-  return key.trim().toLowerCase();
+/** Leaves out each key that the output has with the same value, and has only trimmed or changed in case. */
+function notRespelled(keys: readonly string[], input: JsonObject, output: JsonObject): string[] {
+  const spellingOf = (key: string): string => key.trim().toLowerCase();
+  const added = Object.keys(output).filter((key) => !Object.hasOwn(input, key));
+  const values = new Map(added.map((key) => [spellingOf(key), output[key]]));
+  // A key of the output stands for only one of the input.
+  return keys.filter(
+    (key) => !(isDeepStrictEqual(values.get(spellingOf(key)), input[key]) && values.delete(spellingOf(key))),
+  );
 }
 
 function membersByKey(output: unknown): Record<string, unknown> {
