@@ -99,6 +99,15 @@ const STATES = {
     'public-later': [],
     missed: [],
   },
+  '0.12.0': {
+    dated: ['pending'],
+    'dated-later': ['scheduled'],
+    'replay-dead': ['dead'],
+    // Since this release, a redrive clears the last error.
+    redriven: ['pending'],
+    allowed: ['delivered', 'pending'],
+    'invoice-unsubscribed': ['delivered', 'pending'],
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {

@@ -42,7 +42,7 @@ class Statements {
   }
 }
 library.InboxEnvelope()(Statements.prototype, 'book', 0);
-const decorators = [EventPattern('purse.booked'), library.Inbox('statements')];
+const decorators = [EventPattern('purse.booked'), library.Inbox('statements', { ordered: true })];
 const descriptor = Object.getOwnPropertyDescriptor(Statements.prototype, 'book');
 Object.defineProperty(
   Statements.prototype,
@@ -109,7 +109,7 @@ await emit([events.announced('ordered-later', 2), events.announced('ordered-late
 await emit(events.published('public'));
 await emit(events.published('public-later'), { delayMs: 50 * YEAR_MS });
 
-// A process bulletins a gap only after it has run for twenty minutes, so the release's own statement opens this one.
+// A process reports a gap only after it has run for twenty minutes, so the release's own statement opens this one.
 const build = (path) => import(new URL(`../build/${path}.js`, import.meta.resolve('nestjs-transactional-outbox')));
 const { OPEN_GAPS, openGapsSql } = await build('operations/backfill/missed-events.sql');
 const { outboxNames } = await build('core/database/table-names');
@@ -117,10 +117,10 @@ const { resolveTables } = await build('core/config/resolve-tables');
 const [fromId, untilId] = ['00000000-0000-0000-0000-000000000000', 'ffffffff-ffff-ffff-ffff-ffffffffffff'];
 const startedAt = new Date();
 await emit(events.unindexed('missed'));
-const expectations = JSON.stringify([{ listener: 'purse-index', type: 'purse.unindexed', fromId }]);
+const expectations = JSON.stringify([{ listener: 'purse-index', type: 'purse.unindexed', fromId, routed: [] }]);
 await database.query(
   openGapsSql(outboxNames('public', resolveTables(undefined))),
-  OPEN_GAPS.values({ fromId, untilId, expectations, startedAt }),
+  OPEN_GAPS.values({ fromId, untilId, expectations, startedAt, deployedId: fromId }),
 );
 
 // A parked message without a sequence, and a newer event of its aggregate that was applied.
@@ -138,7 +138,7 @@ for (const step of [1, 2]) {
   };
   channel.sendToQueue(QUEUE, Buffer.from(JSON.stringify(event)), { contentType: 'application/cloudevents+json' });
 }
-while ((await database.query(`select from processed_events where consumer_name = 'statements'`)).length < 1) {
-  await wait(20);
-}
+const parked = app.get(library.ParkedMessageService);
+while ((await parked.list({ consumer: 'statements' }))[0]?.followers !== 1) await wait(20);
+await parked.release({ consumer: 'statements' }, CHANGE);
 process.exit(0);

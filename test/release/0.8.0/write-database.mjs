@@ -21,7 +21,7 @@ const controllers = CONSUMERS.map((consumer) => {
       throw new Error('An oversized message has reached its handler.');
     }
   }
-  const decorators = [EventPattern(TYPE), library.Inbox(consumer, { events: [TYPE] })];
+  const decorators = [EventPattern(TYPE), library.Inbox(consumer, { events: [TYPE], ordered: true })];
   const descriptor = Object.getOwnPropertyDescriptor(Handlers.prototype, 'handle');
   const decorated = Reflect.decorate(decorators, Handlers.prototype, 'handle', descriptor);
   Object.defineProperty(Handlers.prototype, 'handle', decorated);

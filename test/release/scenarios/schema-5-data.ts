@@ -169,7 +169,7 @@ export function testSchema5Data(release: string): void {
     expect(await parked.list({ consumer: 'billing' })).toMatchObject([
       { messageId: 'binary', headers: { tenant: 'Größe' }, body: Buffer.from([0, 255]) },
     ]);
-    expect(await parked.operations()).toMatchObject([{ action: 'inbox-discard', reason: 'fixture' }]);
+    expect((await parked.operations()).at(-1)).toMatchObject({ action: 'inbox-discard', reason: 'fixture' });
     const deferred = await app.database.query(
       `select attempts from processed_events_failed where message_id = 'deferred'`,
     );
