@@ -368,6 +368,20 @@ describe.each([
     }
   });
 
+  it.each<[string, () => unknown]>([
+    ['sets a value', () => storage.set('user', 'ada')],
+    ['reads a value', () => storage.get('user')],
+    ['takes the manager', () => app.dataSource.manager],
+  ])("the application's own callback of the package's storage runs once if it first %s", async (_, begin) => {
+    await decorated(() =>
+      storage.run(async () => {
+        begin();
+        await write('once');
+      }),
+    );
+    expect(await effects()).toEqual(['once']);
+  });
+
   it("background work does not see the other library's async context", async () => {
     const tenant = () => storage.get('tenant');
     const seen = await transactional('REQUIRED', async () => {

@@ -17,7 +17,7 @@ interface Run {
   readonly callback: () => unknown;
   readonly context: AmbientContext;
   readonly outer: Run | undefined;
-  /** True after the callback's first `get()` or `set()`, which reveals why the package called `run()`. */
+  /** False until the callback of a transactional method has asked for the current manager. */
   hasStarted: boolean;
   /** The DataSource of the transactional method. */
   dataSource?: DataSource;
@@ -77,7 +77,9 @@ class StorageHooks {
   }
 
   private run(callback: () => unknown, proceed: () => unknown): unknown {
-    const run: Run = { callback, context: contextWith({}), outer: this.running, hasStarted: false };
+    // The application can call run() too, and its callback must never get a dry run.
+    const hasStarted = !String(callback).includes(MODE_SWITCH);
+    const run: Run = { callback, context: contextWith({}), outer: this.running, hasStarted };
     this.running = run;
     try {
       return ambient.run(run.context, proceed);
@@ -113,7 +115,6 @@ class StorageHooks {
   private leaveTransaction(hooks: object): void {
     const run = this.running;
     if (run === undefined) return;
-    run.hasStarted = true;
     const { dataSource, isInTransaction } = run.outer ?? {};
     if (dataSource !== undefined && isInTransaction) Object.assign(run.context, contextOutside(dataSource));
     this.origins.set(hooks, { scope: ambientScope(dataSource), dataSource });
@@ -154,6 +155,8 @@ function innermostScope(): Scope | undefined {
 /** The package marks its DataSources with this property, and stores their managers under `${MARK}/${name}`. */
 const MARK = '@transactional/data-source';
 const HOOKS_KEY = '@transactional/hook';
+/** A line of the callback in which the package applies the propagation mode of a method. */
+const MODE_SWITCH = 'case propagation_1.Propagation.MANDATORY:';
 
 /** The package's wrapper around cls-hooked or AsyncLocalStorage. */
 export interface Storage {
