@@ -329,6 +329,16 @@ it.each([
     eventWith(new Digits('12.5'), [Transform(({ value }) => new Digits(String(value * 100)))]),
     '"parsed: false"',
   ],
+  [
+    'digits that come back as NaN',
+    eventWith(new Digits('12.50'), [Transform(() => new Digits('NaN'))]),
+    'another value',
+  ],
+  [
+    'digits that lose a leading zero',
+    eventWith(new Digits('01067'), [Transform(() => new Digits('1067'))]),
+    'another value',
+  ],
   ['a text that gains a fee', eventWith('9.70', [Transform(() => '10.00')]), '"parsed: false"'],
   ['a transform that adds a tenth', eventWith(0.2, [Transform(() => 0.3)]), '"parsed: false"'],
   [

@@ -133,7 +133,8 @@ class ValueCheck {
   private compareJson({ stored, received }: Journey, path: string): void {
     const json = jsonOf(() => received);
     if (hasOtherKinds(stored, json)) throw notRestored(path);
-    this.refuseRepeatedTransform({ sent: stored, stored: numberIn(stored), received: numberIn(json) }, path);
+    const [before, after] = asFractions([stored, json]);
+    this.refuseRepeatedTransform({ sent: stored, stored: before, received: after }, path);
   }
 
   private refuseRepeatedTransform({ stored, received }: Journey, path: string): void {
@@ -194,9 +195,10 @@ function hasOtherKinds(stored: unknown, json: unknown): boolean {
   return isComposite(stored) && Object.keys(stored).some((key) => hasOtherKinds(stored[key], Object(json)[key]));
 }
 
-/** The JSON of a Decimal is its digits, which may be rounded like a number. */
-function numberIn(json: unknown): unknown {
-  return typeof json === 'string' && /^-?\d+(\.\d+)?(e[+-]\d+)?$/.test(json) ? Number(json) : json;
+/** The JSON of a Decimal is its digits, which may be rounded like a number. Whole digits stay text, because they can be an id. */
+function asFractions(pair: readonly unknown[]): readonly unknown[] {
+  const areDigits = pair.every((json) => typeof json === 'string' && /^-?\d+(\.\d+)?(e-\d+)?$/.test(json));
+  return areDigits && /[.e]/.test(pair.join()) ? pair.map(Number) : pair;
 }
 
 function kindOf(value: unknown): string {
