@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { createRequire } from 'node:module';
 import { Injectable } from '@nestjs/common';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
@@ -63,6 +62,9 @@ function recordAttempt(write: Work): Promise<unknown> {
 
 // The package's default must be named: an undefined driver would select AsyncLocalStorage.
 const STORAGE_DRIVER = (process.env.TRANSACTIONAL_STORAGE ?? StorageDriver.CLS_HOOKED) as StorageDriver;
+
+// It loads only typeorm-transactional. An import of node:module would make the runner build the library.
+const load = process.getBuiltinModule('module').createRequire(import.meta.url);
 
 const failure = new Error('the work failed');
 const fail = () => Promise.reject(failure);
@@ -315,7 +317,7 @@ describe.each([
   if (name === 'nestjs-cls') return;
 
   it.each(['0.4.1', '1.0.0'])('version %s fails the start, unless the DataSource is not registered', async (other) => {
-    const manifest = createRequire(import.meta.url)('typeorm-transactional/package.json');
+    const manifest = load('typeorm-transactional/package.json');
     const { version } = manifest;
     manifest.version = other;
     onTestFinished(() => void Object.assign(manifest, { version }));
@@ -334,7 +336,6 @@ describe.each([
   });
 
   it('a copy of another version that the application has not loaded does not fail the start', async () => {
-    const load = createRequire(import.meta.url);
     const [manifest, main] = [load('typeorm-transactional/package.json'), load.resolve('typeorm-transactional')];
     const [{ version }, loaded] = [manifest, load.cache[main]];
     manifest.version = '0.4.1';
