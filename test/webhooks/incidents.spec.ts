@@ -104,6 +104,18 @@ it('enable() can discard what it skips, with an audit entry', async () => {
   ]);
 });
 
+it('enable() sends the message whose own time is `since`', async () => {
+  const { acme, id, pay, dispatch, query, states } = await endpointResponding(204);
+  await acme.disable(id);
+  await pay();
+  await pay();
+  // An emit reads the clock for the delivery first, so its event can fall into the next millisecond.
+  await query(`update outbox_delivery set created_at = created_at - interval '1 millisecond'`);
+  const { deliveries } = await acme.deliveries(id);
+  await acme.enable(id, { since: deliveries[0]?.createdAt, discardSkipped: true }).then(dispatch);
+  expect(await states()).toEqual(['delivered', 'discarded']);
+});
+
 it('failed messages expire with an audit entry, and retrying or recent ones stay', async () => {
   const { acme, id, pay, query, states } = await endpointResponding(500, SLOW_RETRIES);
   await pay();
