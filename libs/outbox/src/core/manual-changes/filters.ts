@@ -15,9 +15,6 @@ interface Condition {
 
 const TIME_EXAMPLES = 'such as "2026-01-31 10:00+01:00" or "2h ago"';
 
-/** An emit can read the clock for a delivery before its event. A filter with the event's time must still include it. */
-const QUEUED_AT = 'greatest(d.created_at, e.created_at)';
-
 const TABLE = {
   ids: { type: 'rowIds', column: 'd.id' },
   eventId: { type: 'eventId', column: 'e.id' },
@@ -34,8 +31,8 @@ const TABLE = {
   emittedBefore: timeBefore('emitted', 'e.created_at'),
   emittedAfter: timeAfter('emitted', 'e.created_at'),
   cause: { type: 'text', flag: ['--cause <id>', 'with this cause, as listed by "outbox failures"'] },
-  createdBefore: timeBefore('created', QUEUED_AT),
-  createdAfter: timeAfter('created', QUEUED_AT),
+  createdBefore: timeBefore('created', 'd.created_at'),
+  createdAfter: timeAfter('created', 'd.created_at'),
   type: { type: 'text', column: 'e.type', flag: ['--type <type>', 'filter by event type'] },
   correlationId: { type: 'text', flag: ['--correlation-id <id>', 'filter by correlation id'] },
   causationId: { type: 'text', flag: ['--causation-id <id>', 'caused by this event'] },

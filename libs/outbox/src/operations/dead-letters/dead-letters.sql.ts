@@ -24,8 +24,15 @@ export const REDRIVE_DEAD = filterParameters(DEAD_LETTER_FILTER, {
   exceptIds: 'bigint[]',
 });
 
-/** Uses the index `…_dead` (destination, id). */
-const SELECTED = `d.status = ${DEAD} and ${MATCH_DEAD.matches()}`;
+/** An emit reads the clock for a delivery just before its event. A filter from the event's time on must still include it. */
+const QUEUED_AT = 'greatest(d.created_at, e.created_at)';
+const { createdBefore, createdAfter } = MATCH_DEAD.placeholders;
+
+/** Uses the index `…_dead` (destination, id). The comparisons of `d` alone spare most dead letters the lookup of their event. */
+const SELECTED = `d.status = ${DEAD} and ${MATCH_DEAD.matches({
+  createdBefore: `d.created_at < ${createdBefore} and ${QUEUED_AT} < ${createdBefore}`,
+  createdAfter: `d.created_at >= ${createdAfter} - interval '1 minute' and ${QUEUED_AT} >= ${createdAfter}`,
+})}`;
 
 const COLUMNS = `d.id::text, d.event_id, d.destination, d.endpoint, e.type, e.aggregatetype as aggregate_type,
   e.aggregateid as aggregate_id, d.attempts, d.last_error as error, d.created_at, d.holds_key as blocks_key`;
