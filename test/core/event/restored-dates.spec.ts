@@ -96,6 +96,18 @@ describe('a Date that its class does not declare', () => {
     expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: TEXT });
   });
 
+  it('is refused in a field that the emitted class declares as a string', async () => {
+    @OutboxEvent('noted', { aggregate: 'note' })
+    class Noted {
+      @AggregateId() id = '1';
+      @Expose() at: string;
+    }
+    await expect(deliver(Object.assign(new Noted(), { at: AT }))).rejects.toThrow(
+      'Noted.at would reach a listener as a string',
+    );
+    expect(await deliver(Object.assign(new Noted(), { at: TEXT }))).toEqual({ id: '1', at: TEXT });
+  });
+
   it('stays a string in and after an upcast', async () => {
     const upcast = { 1: (old: { trialEndsAt: unknown }) => ({ ...old, given: typeof old.trialEndsAt }) };
     @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id', version: 2, upcast })

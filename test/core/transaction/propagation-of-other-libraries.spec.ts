@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { Injectable } from '@nestjs/common';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Injectable, Logger } from '@nestjs/common';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
 import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
@@ -349,6 +351,33 @@ describe.each([
     addTransactionalDataSource({ name: 'second', dataSource });
     const starting = startOutboxApp({ database: app.database, dataSource });
     await expect(starting.then((started) => started.close())).resolves.toBeUndefined();
+  });
+
+  it('is found beside the entry file if neither the library nor the working directory has it', async () => {
+    const Module = process.getBuiltinModule('module');
+    const { createRequire } = Module;
+    const { argv } = process;
+    const entry = join(import.meta.dirname, 'main.js');
+    // In a monorepo, only the application's own folder has the package.
+    const lookup = vi.spyOn(Module, 'createRequire');
+    lookup.mockImplementation((base) => createRequire(base === entry ? base : join(tmpdir(), 'main.js')));
+    const warn = vi.spyOn(Logger.prototype, 'warn').mockReturnValue();
+    onTestFinished(() => {
+      process.argv = argv;
+      lookup.mockRestore();
+      warn.mockRestore();
+    });
+    const warnsWith = async (file: string) => {
+      process.argv = [process.execPath, file];
+      warn.mockClear();
+      const dataSource = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
+      addTransactionalDataSource({ name: 'second', dataSource });
+      const started = await startOutboxApp({ database: app.database, dataSource });
+      await started.close();
+      deleteDataSourceByName('second');
+      return String(warn.mock.calls).includes('cannot be found');
+    };
+    expect([await warnsWith(entry), await warnsWith(join(tmpdir(), 'main.js'))]).toEqual([false, true]);
   });
 
   it("the commit and rollback hooks of a second DataSource fire for that DataSource's own transaction", async () => {
