@@ -296,7 +296,8 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
     });
 
     it('can paste a time into the command', async () => {
-      await app.database.query("update outbox_delivery set created_at = '2020-01-31T01:00:05Z'");
+      for (const table of ['outbox_event', 'outbox_delivery'])
+        await app.database.query(`update ${table} set created_at = '2020-01-31T01:00:05Z'`);
       await open('dead-letters');
       const shown = await page.locator('time').first().innerText();
       expect([shown, parseTime(shown)]).toEqual(['2020-01-30 21:30:05-03:30', new Date('2020-01-31T01:00:05Z')]);

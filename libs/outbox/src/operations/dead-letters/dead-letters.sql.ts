@@ -35,7 +35,7 @@ const SELECTED = `d.status = ${DEAD} and ${MATCH_DEAD.matches({
 })}`;
 
 const COLUMNS = `d.id::text, d.event_id, d.destination, d.endpoint, e.type, e.aggregatetype as aggregate_type,
-  e.aggregateid as aggregate_id, d.attempts, d.last_error as error, d.created_at, d.holds_key as blocks_key`;
+  e.aggregateid as aggregate_id, d.attempts, d.last_error as error, ${QUEUED_AT} as created_at, d.holds_key as blocks_key`;
 
 /** One page of dead letters, oldest first. Locks nothing. */
 export function listDeadLettersSql(names: OutboxNames): string {
