@@ -54,6 +54,7 @@ it('the README has the measured cost of an emit', () => {
   expect(pages().get('README.md')).toContain(
     `from ${ms(emit, 'Baseline')} ms to ${ms(emit, 'Measured')} ms, or ${ms(decorator, 'Measured')} ms with`,
   );
+  expect(pages().get('README.md')).toContain(`it takes ${ms('one ordered event, 1 writer', 'Measured')} ms`);
 });
 
 it('the README has the measured CPU time, and the numbers of connections and tables', () => {
