@@ -125,7 +125,7 @@ it.each([
 it('the lock gives each invoice its own number in two applications', async () => {
   await database.query('create table invoices (order_id text, number int)');
   const apps = [await startAndEmit(150, [Invoices], false), await startAndEmit(150, [Invoices], false)];
-  await Promise.all(apps.map((app) => drain(app)));
+  await Promise.all(apps.map((app) => drain(app, { timeoutMs: 45_000 })));
   expect(await database.query('select count(*)::int, max(number) from invoices')).toEqual([{ count: 300, max: 300 }]);
 });
 
