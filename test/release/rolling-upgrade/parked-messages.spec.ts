@@ -6,9 +6,10 @@ import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
-import { createTestDatabase } from '../../support/database.js';
+import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { restoreDatabase } from '../released-files.js';
 import { LAST_RELEASE } from '../versions.js';
 import { installPrograms, PATIENT, runMigrations, type Version } from './programs.js';
 
@@ -20,15 +21,12 @@ function eventOf(id: string): OutgoingEvent {
     aggregateId,
     ...(aggregateId.startsWith('numbered') && { sequence: BigInt(step) }),
     ...(aggregateId.startsWith('default') && { isOrdered: true }),
-    // The consumer does not decode a message of this size.
-    ...(id.endsWith('-large:1') && { payload: { text: 'x'.repeat(4096) } }),
   });
 }
 
-async function setUpConsumer() {
-  const database = await createTestDatabase();
+/** @param database has the tables `booking` and `broken`. */
+async function setUpConsumer(database: TestDatabase) {
   onTestFinished(() => database.drop());
-  await database.query('create table booking (id serial, event_id text); create table broken (event_id text)');
   const queueOptions = { durable: true, arguments: { 'x-single-active-consumer': true } };
   const { name } = closedAfterTest(await openRabbitmqQueue(queueOptions));
   const transport = closedAfterTest(
@@ -47,7 +45,6 @@ async function setUpConsumer() {
   const booked = (): Promise<string[]> => idsOf('select event_id from booking order by id');
   let running: ChildProgram | undefined;
   return {
-    database,
     booked,
     async deploy(version: Version): Promise<void> {
       await running?.kill('SIGTERM');
@@ -81,28 +78,14 @@ async function setUpConsumer() {
 }
 
 const messageIds = (messages: readonly ParkedMessage[]): string[] => messages.map(({ messageId }) => messageId);
-const INBOX_VERSION = "select version from outbox_schema_version where component = 'inbox'";
 
-describe.skipIf(rabbitmq.mayLack)('parked messages in an upgrade from the last release', { timeout: 300_000 }, () => {
-  it('the last release works on the new schema, and what it has parked holds nothing and can be redriven', async () => {
-    const { database, deploy, send, failOnly, parked, redrive, booked } = await setUpConsumer();
-    await deploy('old');
-    await failOnly('default-early:1', 'default-late:1');
-    await send('default-early:1');
-    expect(await database.query(INBOX_VERSION)).toEqual([{ version: 4 }]);
-    await runMigrations(database.url);
-    expect(await database.query(INBOX_VERSION)).toEqual([{ version: 5 }]);
-
-    await send('default-late:1', 'default-sound:1');
-    expect(messageIds(await parked())).toEqual(['default-early:1', 'default-late:1']);
-    await failOnly();
-    expect(await redrive()).toMatchObject({ processed: { length: 2 }, failed: [] });
-    expect(await booked()).toEqual(['default-sound:1', 'default-early:1', 'default-late:1']);
-
+describe.skipIf(rabbitmq.mayLack)('parked messages in an upgrade', { timeout: 300_000 }, () => {
+  // parking-app.ts wrote the dump. The messages named "large" were above its `maxMessageSize`, and are stored undecoded.
+  it('those of inbox schema 4 hold nothing, and can be redriven', async () => {
+    const database = await restoreDatabase({ release: '0.11.0', dump: 'parked-messages.sql' });
+    const { deploy, send, failOnly, parked, redrive, booked } = await setUpConsumer(database);
     const inOrder = ['numbered:1', 'unordered:1', 'numbered-large:1', 'unordered-large:1'];
     const outOfOrder = ['default:1', 'default-large:1', 'numbered-passed:1'];
-    await failOnly(...inOrder, ...outOfOrder);
-    await send(...inOrder, ...outOfOrder);
     await deploy('new');
     const messages = await parked();
     expect(messageIds(messages)).toEqual([...inOrder, ...outOfOrder]);
@@ -112,29 +95,39 @@ describe.skipIf(rabbitmq.mayLack)('parked messages in an upgrade from the last r
 
     const later = ['default:2', 'default-large:2', 'numbered-passed:2', 'unordered:2'];
     await send(...later);
-    expect((await booked()).slice(3)).toEqual(later);
+    expect(await booked()).toEqual(later);
     await failOnly();
     const { leftOut = [] } = await redrive();
     expect(messageIds(messages.filter(({ id }) => leftOut.includes(id)))).toEqual(['default:1', 'default-large:1']);
-    expect((await booked()).slice(3)).toEqual([...later, ...inOrder]);
+    expect(await booked()).toEqual([...later, ...inOrder]);
     await redrive(true);
-    expect((await booked()).slice(3)).toEqual([...later, ...inOrder, ...outOfOrder]);
+    expect(await booked()).toEqual([...later, ...inOrder, ...outOfOrder]);
     expect(await parked()).toEqual([]);
   });
 
-  it('after a rollback, the last release lists a holder and its followers, and redrives them in order', async () => {
-    const { deploy, send, failOnly, parked, redrive, booked } = await setUpConsumer();
-    const ids = ['default:1', 'numbered:1', 'default:2', 'numbered:2', 'default:3'];
-    await deploy('new');
+  it.each([
+    ['old', 'new'],
+    ['new', 'old'],
+  ] as const)('those of the %s version hold their aggregates in the %s one, until a redrive', async (first, second) => {
+    const database = await createTestDatabase();
+    const { deploy, send, failOnly, parked, redrive, booked } = await setUpConsumer(database);
+    await database.query('create table booking (id serial, event_id text); create table broken (event_id text)');
+    await deploy(first);
+    await runMigrations(database.url);
     await failOnly('default:1', 'numbered:1');
-    await send(...ids);
-    expect(await parked()).toMatchObject([{ followers: 2 }, { followers: 1 }]);
+    await send('default:1', 'numbered:1', 'default:2', 'numbered:2');
 
-    await deploy('old');
-    expect(messageIds(await parked())).toEqual(ids);
+    await deploy(second);
+    await send('default:3');
+    expect(await parked()).toMatchObject([
+      { messageId: 'default:1', followers: 2 },
+      { messageId: 'numbered:1', followers: 1 },
+    ]);
     await failOnly();
     await redrive();
-    expect(await booked()).toEqual(ids);
+    const ids = await booked();
+    expect(ids.filter((id) => id.startsWith('default'))).toEqual(['default:1', 'default:2', 'default:3']);
+    expect(ids.filter((id) => id.startsWith('numbered'))).toEqual(['numbered:1', 'numbered:2']);
     expect(await parked()).toEqual([]);
   });
 });
