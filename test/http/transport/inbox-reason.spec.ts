@@ -181,7 +181,7 @@ describe('a value that only the receiver marks as sensitive', () => {
     expect(JSON.parse(response).message).toBe('[sensitive] is low');
   });
 
-  it('leaves the text by which a sender recognizes a stale event', async () => {
+  it('leaves the fixed text about a stale event', async () => {
     const { url } = await refusing(() => new InboxRefusedError('no', 422, { problems: [STALE_PROBLEM] }));
     expect((await send(url, {}, { age: 'stale' })).error).toContain(STALE_PROBLEM);
   });

@@ -113,7 +113,7 @@ describe.each([
 
 it.each([
   ['has the reason, in any wording', { reason: 'STALE_EVENT', problems: ['too late'] }, false],
-  ['has only the sentence, as one of its problems', { problems: ['age is wrong', STALE_PROBLEM] }, false],
+  ['has only the sentence, as one of its problems', { problems: ['age is wrong', STALE_PROBLEM] }, true],
   ['has the sentence as its message', { message: STALE_PROBLEM }, true],
   ['has the reason, but the code of another service', { code: 'OTHER', reason: 'STALE_EVENT' }, true],
 ])('if a response %s, %j, the dead letter blocks: %s', async (_, fields, blocks) => {

@@ -14,10 +14,7 @@ export const STALE_EVENT = 'STALE_EVENT';
 export const STALE_STEP =
   "Compare it with its aggregate's data. Then redrive it with --allow-out-of-order to apply it anyway, or discard it.";
 
-/**
- * The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. Keep the
- * wording: it is the only sign of staleness between a sender and a receiver of which one does not know `reason`.
- */
+/** The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. */
 export const STALE_PROBLEM =
   'the event is stale. Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
 

@@ -28,10 +28,9 @@ export function inboxReasonOf(
   return problems !== '' && isSafe ? `${body.code}: ${problems}` : String(body.code);
 }
 
-/** Whether an inbox route has rejected the event as stale. A route that sends no `reason` says so only in `problems`. */
+/** Whether an inbox route has rejected the event as stale. */
 export function isRefusedAsStale(result: ExchangeResult): boolean {
-  const { reason, problems } = refusalOf(result) ?? {};
-  return reason === STALE_EVENT || (Array.isArray(problems) && problems.includes(STALE_PROBLEM));
+  return refusalOf(result)?.reason === STALE_EVENT;
 }
 
 function refusalOf({ head, bodyStart }: ExchangeResult): JsonObject | undefined {
