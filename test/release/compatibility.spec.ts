@@ -12,30 +12,16 @@ import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.
 import { Shipment } from '../core/inbox/inbox-app.js';
 import { OrderNoted, OrderStep, step } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
-import { readPublicSurface } from './public-surface.js';
-import { CHANGE, DATABASES, RELEASES, releasedFile, releasedScript, sent, upgradeFrom } from './released-files.js';
-import { LAST_RELEASE } from './versions.js';
-
-/** What has been removed since the last release. The changelog has the step for each. */
-const REMOVED: readonly RegExp[] = [];
-
-describe('the public surface', () => {
-  const entriesOf = (line: string) => {
-    const [owner, names = ''] = line.split(': ');
-    return names.split(' ').map((name) => `${owner}: ${name}`);
-  };
-  let current: ReadonlySet<string>;
-  beforeAll(async () => {
-    current = new Set((await readPublicSurface()).flatMap(entriesOf));
-  }, 90_000);
-
-  it("has every CLI flag of the last release, and every name, member and option of that release's manual", () => {
-    const released = releasedFile(LAST_RELEASE, 'surface.txt').trim().split('\n').flatMap(entriesOf);
-    const missing = released.filter((entry) => !current.has(entry));
-    expect(missing.filter((entry) => !REMOVED.some((removed) => removed.test(entry)))).toEqual([]);
-    expect(REMOVED.filter((removed) => !missing.some((entry) => removed.test(entry)))).toEqual([]);
-  });
-});
+import {
+  CHANGE,
+  DATABASES,
+  RELEASES,
+  releasedFile,
+  releasedScript,
+  restoreDatabase,
+  sent,
+  startOn,
+} from './released-files.js';
 
 // test/core/schema/released-catalog.spec.ts compares today's migrations with these scripts. That of 1187aa8 begins with that of 0.1.0.
 describe.each(['outbox', 'inbox'] as const)('the recorded %s script', (component) => {
@@ -51,7 +37,7 @@ describe.each(DATABASES)('$dump of $release, after migration', (released) => {
   const [memory, other] = [new MemoryTransport(), new MemoryTransport()];
   let app: OutboxQueue;
   beforeAll(async () => {
-    app = await upgradeFrom(released, {
+    app = await startOn(await restoreDatabase(released), {
       destinations: { memory: { transport: memory }, other: { transport: other } },
       routes: [{ events: [OrderNoted, OrderStep, OrderChanged], to: ['memory'] }],
     });

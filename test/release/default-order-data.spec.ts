@@ -13,7 +13,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, releasesSince, useUpgraded } from './released-files.js';
 
 const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.11.0').includes(release));
 
@@ -38,10 +38,10 @@ describe.each(WRITTEN)('the events without a sequence in $dump of $release', (re
   let app: OutboxQueue;
   let bank: MemoryTransport;
   let bulletins: MemoryTransport;
+  const start = useUpgraded(released);
   beforeEach(async () => {
     [bank, bulletins] = [new MemoryTransport(), new MemoryTransport()];
-    app = await upgradeFrom(
-      released,
+    app = await start(
       {
         destinations: { bank: { transport: bank }, bulletins: { transport: bulletins } },
         routes: [{ events: [OrderNoted], to: ['bank', 'bulletins'] }],

@@ -12,7 +12,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, releasesSince, useUpgraded } from './released-files.js';
 
 const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.12.0').includes(release));
 const CONSUMER = { consumer: 'installments' };
@@ -49,9 +49,9 @@ class Reminders {
 describe.each(WRITTEN)('in $dump of $release', (released) => {
   let app: OutboxQueue;
   let parked: ParkedMessageService;
+  const start = useUpgraded(released);
   beforeEach(async () => {
-    app = await upgradeFrom(
-      released,
+    app = await start(
       {
         listeners: true,
         destinations: { memory: { transport: new MemoryTransport() } },

@@ -1,9 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { InboxModule } from 'nestjs-transactional-outbox';
 import type { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { DataSource } from 'typeorm';
+import { afterAll, beforeAll } from 'vitest';
+import { inboxComponent, resolveInboxNames } from '../../libs/outbox/src/core/schema/inbox-schema.js';
+import { migrate } from '../../libs/outbox/src/core/schema/migrate.js';
+import { outboxComponent, resolveOutboxNames } from '../../libs/outbox/src/core/schema/outbox-schema.js';
 import { Faults, ShippingHandlers } from '../brokers/shared/inbox-service.js';
 import { Shipment } from '../core/inbox/inbox-app.js';
-import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { copyDatabase, createTestDatabase, type TestDatabase } from '../support/database.js';
 import type { OutboxAppOptions } from '../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../support/outbox-queue.js';
 import releases from './releases.json' with { type: 'json' };
@@ -49,13 +54,31 @@ export async function restoreDatabase({ release, dump }: ReleasedDatabase): Prom
   return database;
 }
 
-/** Starts today's library on the release's database, which it migrates. Closing it drops the database. */
-export async function upgradeFrom(
-  released: ReleasedDatabase,
+type Start = (outbox: OutboxAppOptions['outbox'], imports?: OutboxAppOptions['imports']) => Promise<OutboxQueue>;
+
+/** Migrates the release's database once for a suite. Returns a function that starts today's library on a copy of it. */
+export function useUpgraded(released: ReleasedDatabase): Start {
+  let upgraded: TestDatabase;
+  beforeAll(async () => {
+    upgraded = await restoreDatabase(released);
+    const dataSource = await new DataSource({ type: 'postgres', url: upgraded.url }).initialize();
+    try {
+      await migrate(dataSource, outboxComponent(resolveOutboxNames({})));
+      await migrate(dataSource, inboxComponent(resolveInboxNames()));
+    } finally {
+      await dataSource.destroy();
+    }
+  });
+  afterAll(() => upgraded.drop());
+  return async (outbox, imports) => startOn(await copyDatabase(upgraded), outbox, imports);
+}
+
+/** Starts today's library on a database, which it migrates if necessary. Closing it drops the database. */
+export async function startOn(
+  database: TestDatabase,
   outbox: OutboxAppOptions['outbox'],
   imports: OutboxAppOptions['imports'] = [],
 ): Promise<OutboxQueue> {
-  const database = await restoreDatabase(released);
   const app = await startOutboxQueue({
     database,
     entities: [Shipment],

@@ -9,7 +9,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, sent, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, releasesSince, sent, useUpgraded } from './released-files.js';
 
 const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.6.0').includes(release));
 const TYPES = ['held-by-backfill', 'held-by-replay', 'hold-released'];
@@ -24,9 +24,10 @@ describe.each(WRITTEN)('the retention holds in $dump of $release', (released) =>
   let app: OutboxQueue;
   let registry: MemoryTransport;
   let mirror: MemoryTransport;
+  const start = useUpgraded(released);
   beforeEach(async () => {
     [registry, mirror] = [new MemoryTransport(), new MemoryTransport()];
-    app = await upgradeFrom(released, {
+    app = await start({
       destinations: { registry: { transport: registry }, mirror: { transport: mirror } },
       routes: [{ events: [OrderNoted, PrunedChanged], to: ['registry', 'mirror'] }],
     });

@@ -5,7 +5,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, releasesSince, useUpgraded } from './released-files.js';
 
 const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.8.0').includes(release));
 const TYPE = 'document.scanned';
@@ -33,9 +33,9 @@ class Documents {
 describe.each(WRITTEN)('the undecoded parked messages in $dump of $release', (released) => {
   let app: OutboxQueue;
   let parked: ParkedMessageService;
+  const start = useUpgraded(released);
   beforeEach(async () => {
-    app = await upgradeFrom(
-      released,
+    app = await start(
       {
         destinations: { memory: { transport: new MemoryTransport() } },
         routes: [{ events: [OrderNoted], to: ['memory'] }],

@@ -37,6 +37,13 @@ export function createMigratedDatabase(): Promise<TestDatabase> {
   return createFrom(inject('migratedTemplate'), inject('adminDatabaseUrl'));
 }
 
+/** A fresh database with the content of another one on the server of this run. Ends the sessions of the original. */
+export async function copyDatabase(original: TestDatabase): Promise<TestDatabase> {
+  const [name, adminUrl] = [new URL(original.url).pathname.slice(1), inject('adminDatabaseUrl')];
+  await adminOf(adminUrl).query('select pg_terminate_backend(pid) from pg_stat_activity where datname = $1', [name]);
+  return createFrom(name, adminUrl);
+}
+
 async function createFrom(template: string, adminUrl: string): Promise<TestDatabase> {
   const name = `test_${randomUUID().replaceAll('-', '')}`;
   const admin = adminOf(adminUrl);

@@ -21,7 +21,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { useApplications } from './listener-app.js';
 import { automatic, recordingListener } from './recording-listener.js';
 
-const { start, logs } = useApplications();
+const { start, logs } = useApplications({ sharesDatabase: true });
 const headers = { authorization: 'Bearer HEADER_SECRET' };
 
 /** Responds with the status at the start of the path. Its 404 repeats the request, as that of Nest does. */

@@ -15,7 +15,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { EntityManager } from 'typeorm';
-import { afterEach, beforeEach } from 'vitest';
+import { afterAll, afterEach, beforeEach } from 'vitest';
 import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
 
 @OutboxEvent('item.sold', { aggregate: 'item', ordered: false })
@@ -71,21 +71,30 @@ export async function sell(app: TestingModule, count = 1): Promise<void> {
   );
 }
 
-/** Gives each test a database, and closes the applications that it starts. */
-export function useApplications(): { start(setup: Setup): Promise<TestingModule>; readonly logs: string[] } {
+/**
+ * Gives each test a database, and closes the applications that it starts.
+ *
+ * @param sharesDatabase empties the queue of one database instead, for tests that change nothing else.
+ */
+export function useApplications({ sharesDatabase = false } = {}): {
+  start(setup: Setup): Promise<TestingModule>;
+  readonly logs: string[];
+} {
   let database: TestDatabase;
   const apps: TestingModule[] = [];
   const logs: string[] = [];
   const log = (...parts: unknown[]): void => void logs.push(parts.join('\n'));
   beforeEach(async () => {
     logs.length = 0;
-    database = await createMigratedDatabase();
+    if (!sharesDatabase || database === undefined) database = await createMigratedDatabase();
+    else await database.query('delete from outbox_delivery; delete from outbox_event; delete from outbox_destination');
   });
   afterEach(async () => {
     // close() repeats the error of a failed startup.
     await Promise.allSettled(apps.splice(0).map((app) => app.close()));
-    await database.drop();
+    if (!sharesDatabase) await database.drop();
   });
+  afterAll(() => database?.drop());
   const start = async ({ outbox, inbox = {}, typeOrm, imports = [], ...metadata }: Setup): Promise<TestingModule> => {
     const app = await Test.createTestingModule({
       ...metadata,

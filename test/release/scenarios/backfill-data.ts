@@ -10,7 +10,7 @@ import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { OrderNoted } from '../../support/outbox-app.js';
 import type { OutboxQueue } from '../../support/outbox-queue.js';
-import { CHANGE, type ReleasedDatabase, upgradeFrom } from '../released-files.js';
+import { CHANGE, type ReleasedDatabase, useUpgraded } from '../released-files.js';
 
 const DESTINATIONS = ['site', 'index', 'counter', 'history', 'loyalty', 'unserved'] as const;
 const CENTURY_MS = 100 * 365 * 86_400_000;
@@ -21,9 +21,10 @@ type Destination = (typeof DESTINATIONS)[number];
 export function testBackfillData(released: ReleasedDatabase): void {
   let app: OutboxQueue;
   let transports: Map<Destination, MemoryTransport>;
+  const start = useUpgraded(released);
   beforeEach(async () => {
     transports = new Map(DESTINATIONS.map((name) => [name, new MemoryTransport()]));
-    app = await upgradeFrom(released, {
+    app = await start({
       destinations: Object.fromEntries([...transports].map(([name, transport]) => [name, { transport }])),
       routes: [{ events: [OrderNoted], to: [...DESTINATIONS] }],
     });

@@ -13,7 +13,7 @@ import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { OrderNoted } from '../../support/outbox-app.js';
 import type { OutboxQueue } from '../../support/outbox-queue.js';
-import { CHANGE, sent, upgradeFrom } from '../released-files.js';
+import { CHANGE, sent, useUpgraded } from '../released-files.js';
 
 const CENTURY_MS = 36_500 * 86_400_000;
 const DESTINATIONS = ['chained', 'later', 'limited', 'down', 'crashing'] as const;
@@ -37,6 +37,7 @@ class Later extends OrderEvent {}
 export function testSchema5Data(release: string): void {
   let transports: Record<(typeof DESTINATIONS)[number], MemoryTransport>;
   let app: OutboxQueue;
+  const start = useUpgraded({ release, dump: 'database.sql' });
   beforeEach(async () => {
     const transport = () => new MemoryTransport();
     transports = {
@@ -46,20 +47,17 @@ export function testSchema5Data(release: string): void {
       down: transport(),
       crashing: transport(),
     };
-    app = await upgradeFrom(
-      { release, dump: 'database.sql' },
-      {
-        destinations: {
-          ...Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
-          // A delivery that has crashed repeatedly waits for a random part of this time.
-          crashing: { transport: transports.crashing, publishTimeoutMs: 500 },
-        },
-        routes: [
-          { events: [Chained, OrderNoted], to: ['chained'] },
-          { events: [Later], to: ['later'] },
-        ],
+    app = await start({
+      destinations: {
+        ...Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
+        // A delivery that has crashed repeatedly waits for a random part of this time.
+        crashing: { transport: transports.crashing, publishTimeoutMs: 500 },
       },
-    );
+      routes: [
+        { events: [Chained, OrderNoted], to: ['chained'] },
+        { events: [Later], to: ['later'] },
+      ],
+    });
   });
   afterEach(() => app.close());
 

@@ -19,7 +19,7 @@ import { eventually } from '../../support/eventually.js';
 import { OrderNoted } from '../../support/outbox-app.js';
 import type { OutboxQueue } from '../../support/outbox-queue.js';
 import { startRecordingServer } from '../../support/recording-server.js';
-import { sent, upgradeFrom } from '../released-files.js';
+import { sent, useUpgraded } from '../released-files.js';
 
 const KEY = Buffer.alloc(32, 1).toString('base64');
 const SECRET = `whsec_${Buffer.alloc(32, 2).toString('base64')}`;
@@ -59,6 +59,7 @@ export function testSchema7Data(release: string): void {
   let app: OutboxQueue;
   let audited: MemoryTransport;
   let receiver: Awaited<ReturnType<typeof startRecordingServer>>;
+  const start = useUpgraded({ release, dump: 'database.sql' });
   beforeEach(async () => {
     audited = new MemoryTransport();
     receiver = await startRecordingServer(() => ({ status: 204 }));
@@ -75,7 +76,7 @@ export function testSchema7Data(release: string): void {
       http: { ssrfGuard: { allow: ['127.0.0.1'] } },
     });
     const handlers = { module: class Receiving {}, controllers: [Handlers] };
-    app = await upgradeFrom({ release, dump: 'database.sql' }, outbox, [webhooks, handlers]);
+    app = await start(outbox, [webhooks, handlers]);
     // The stored URLs have the port of the writer's receiver.
     await app.database.query(`update outbox_webhook_endpoint set url = $1 || '/' || tenant`, [receiver.url]);
   });

@@ -30,7 +30,7 @@ import { eventually } from '../../support/eventually.js';
 import { OrderNoted } from '../../support/outbox-app.js';
 import type { OutboxQueue } from '../../support/outbox-queue.js';
 import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
-import { CHANGE, type ReleasedDatabase, sent, upgradeFrom } from '../released-files.js';
+import { CHANGE, type ReleasedDatabase, sent, useUpgraded } from '../released-files.js';
 
 /** The writer's dispatcher lacked the second key. */
 const KEYS = [1, 3].map((byte) => Buffer.alloc(32, byte).toString('base64'));
@@ -84,6 +84,7 @@ export function testWebhookSchema2Data(released: ReleasedDatabase): void {
   let mails: MemoryTransport;
   let reports: MemoryTransport;
   let receiver: RecordingServer;
+  const start = useUpgraded(released);
   beforeEach(async () => {
     [mails, reports] = [new MemoryTransport(), new MemoryTransport()];
     receiver = await startRecordingServer();
@@ -100,7 +101,7 @@ export function testWebhookSchema2Data(released: ReleasedDatabase): void {
       http: { ssrfGuard: { allow: ['127.0.0.1'] } },
     });
     const handlers = { module: class Receiving {}, providers: [Listeners], controllers: [Partner] };
-    app = await upgradeFrom(released, outbox, [webhooks, handlers]);
+    app = await start(outbox, [webhooks, handlers]);
     // The stored URLs have the port of the writer's receiver.
     await app.database.query(`update outbox_webhook_endpoint set url = $1 || '/' || tenant`, [receiver.url]);
   });
