@@ -5,9 +5,6 @@ import { clients } from '../package/entries.js';
 import { brokenRules, cruiseSources, describeViolations, repositoryRoot, ruleNames } from './cruise.js';
 import { type Sources, withPlantedTree } from './planted-tree.js';
 
-/** Fewer modules mean that the sources were not read, and then no rule can be broken. */
-const MINIMUM_MODULES = 100;
-
 /** Files of which each imports the next. A name without `.ts` is a package. */
 function chain(...names: string[]): Sources {
   const importOf = (file: string, next = 'node:crypto') =>
@@ -46,14 +43,8 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'only-declared-packages': chain('core/event/a.ts', 'undeclared-package'),
 };
 
+// `npm run check` applies the rules to the library.
 describe('the import rules', () => {
-  it('hold for the library', { timeout: 120_000 }, async () => {
-    const result = await cruiseSources(repositoryRoot);
-    expect(describeViolations(result)).toEqual([]);
-    const own = result.modules.filter(({ source }) => source.startsWith('libs/outbox/src/'));
-    expect(own.length).toBeGreaterThan(MINIMUM_MODULES);
-  });
-
   it('accept a tree that follows them', async () => {
     const allowed = {
       ...chain('index.ts', 'operations/a.ts', 'core/emit/a.ts', 'core/database/a.ts'),

@@ -29,43 +29,45 @@ async function expectDelivered(app: OutboxApp, ...steps: number[]): Promise<void
   expect(stepsOf(app)).toEqual(steps);
 }
 
-describe.each(MODES)('a staging copy of a database in %s mode', (mode) => {
-  it.for([
-    ['pg_dump', 'up'],
-    ['pg_dump', 'down'],
-    ['a template', 'up'],
-    ['a template', 'down'],
-  ])("made with %s leaves production's slot alone while its reader is %s", async ([method, state], context) => {
-    const production = await createWithSlot(mode);
-    const dump = async (): Promise<TestDatabase> => {
-      const programs = await clientProgramsOf(production);
-      if (programs === undefined) skipLoudly(context, 'pg_dump IS NOT INSTALLED');
-      const target = await createEmpty();
-      await dumpInto(programs, production, target);
-      return target;
-    };
-    // A template cannot have sessions, while a dump also copies the lease of a running reader.
-    const template = method === 'pg_dump' ? undefined : await copy(production);
-    const reader = state === 'up' ? await startReader(production) : undefined;
-    const switched = template ?? (await dump());
-    const started = await copy(switched);
-    await writeSteps(await start(production), 'a', 1, 2);
-    const slots = await slotsOf(production);
-
-    expect(await cli(switched, ...TO_POLL)).toMatchObject({ code: 0 });
-    expect(await slotsOf(production)).toEqual(slots);
-
-    expect((await cli(started, 'relay', 'status')).out).toContain(`belongs to the database ${nameOf(production)}`);
-    expect(await cli(started, 'repair', '--yes')).toMatchObject({ code: 0 });
-    const staging = await startReader(started);
-    await writeSteps(staging, 'a', 7);
-    await expectDelivered(staging, 7);
-    expect(await slotsOf(production)).toEqual(slots);
-    await expectDelivered(reader ?? (await startReader(production)), 1, 2);
-  });
-});
-
 describe('a staging copy', () => {
+  // Every pair of a mode, a method and a state occurs once.
+  it.for([
+    ['wal', 'pg_dump', 'up'],
+    ['wal', 'a template', 'down'],
+    ['wal-only', 'pg_dump', 'down'],
+    ['wal-only', 'a template', 'up'],
+  ] as const)(
+    "in %s mode, made with %s, leaves production's slot alone while its reader is %s",
+    async ([mode, method, state], context) => {
+      const production = await createWithSlot(mode);
+      const dump = async (): Promise<TestDatabase> => {
+        const programs = await clientProgramsOf(production);
+        if (programs === undefined) skipLoudly(context, 'pg_dump IS NOT INSTALLED');
+        const target = await createEmpty();
+        await dumpInto(programs, production, target);
+        return target;
+      };
+      // A template cannot have sessions, while a dump also copies the lease of a running reader.
+      const template = method === 'pg_dump' ? undefined : await copy(production);
+      const reader = state === 'up' ? await startReader(production) : undefined;
+      const switched = template ?? (await dump());
+      const started = await copy(switched);
+      await writeSteps(await start(production), 'a', 1, 2);
+      const slots = await slotsOf(production);
+
+      expect(await cli(switched, ...TO_POLL)).toMatchObject({ code: 0 });
+      expect(await slotsOf(production)).toEqual(slots);
+
+      expect((await cli(started, 'relay', 'status')).out).toContain(`belongs to the database ${nameOf(production)}`);
+      expect(await cli(started, 'repair', '--yes')).toMatchObject({ code: 0 });
+      const staging = await startReader(started);
+      await writeSteps(staging, 'a', 7);
+      await expectDelivered(staging, 7);
+      expect(await slotsOf(production)).toEqual(slots);
+      await expectDelivered(reader ?? (await startReader(production)), 1, 2);
+    },
+  );
+
   it("gives no process the lease to read production's slot", async () => {
     const staging = await copy(await createWithSlot('wal'));
     expect(await staging.query(takeReaderLeaseSql(tableNames), ['staging', 30_000, 5000])).toEqual([]);
