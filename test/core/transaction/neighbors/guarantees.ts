@@ -1,7 +1,7 @@
 import { afterCommit } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
-import { expect } from 'vitest';
-import { type Neighbor, type Shop, saleMade } from './shop.js';
+import { describe, expect, it } from 'vitest';
+import { type Neighbor, type Shop, saleMade, startShop } from './shop.js';
 
 type Step = (manager: EntityManager) => Promise<unknown>;
 
@@ -109,4 +109,14 @@ export async function expectListenerToWriteOnce(shop: Shop): Promise<void> {
   expect(await shop.storedReceipts()).toEqual(names);
   expect(await database.query('select from processed_events')).toHaveLength(names.length);
   expect(await database.query('select last_error from outbox_delivery')).toEqual([]);
+}
+
+export function describeNeighbors(rows: readonly [string, Neighbor][]): void {
+  describe('rows commit with their events, and a retried listener writes once', () => {
+    it.each(rows)('beside %s', async (_, neighbor) => {
+      const shop = await startShop(neighbor);
+      await expectAtomicTransactions(shop, neighbor);
+      await expectListenerToWriteOnce(shop);
+    });
+  });
 }

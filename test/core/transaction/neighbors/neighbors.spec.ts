@@ -1,20 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ALTERED_ROWS, UNPATCHABLE_MANAGERS, withoutRunnerMember } from './altered-packages.js';
-import { expectAtomicTransactions, expectListenerToWriteOnce, OPENERS } from './guarantees.js';
+import { describeNeighbors, OPENERS } from './guarantees.js';
 import { POOL_ROWS } from './pools.js';
-import { type Neighbor, startShop } from './shop.js';
+import { startShop } from './shop.js';
 import { WRAPPER_ROWS } from './wrappers.js';
 
-describe('rows commit with their events, and a retried listener writes once', () => {
-  it.each<[string, Neighbor]>([['no other code', {}], ...WRAPPER_ROWS, ...ALTERED_ROWS, ...POOL_ROWS])(
-    'beside %s',
-    async (_, neighbor) => {
-      const shop = await startShop(neighbor);
-      await expectAtomicTransactions(shop, neighbor);
-      await expectListenerToWriteOnce(shop);
-    },
-  );
-});
+describeNeighbors([['no other code', {}], ...WRAPPER_ROWS, ...ALTERED_ROWS, ...POOL_ROWS]);
 
 describe('with a TypeORM that the library cannot patch', () => {
   const refusal = {

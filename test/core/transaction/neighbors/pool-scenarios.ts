@@ -9,8 +9,8 @@ import { auditOneByOne, createTenantDatabase, POOL_NEIGHBORS, POOL_SIZE, startBe
 /** The pool, the reserve, and replacements for the first requests, which were waiting in both. */
 const FEW_LOGINS = 20;
 
-/** The most demanding neighbor of each kind. further-pools.spec.ts has the others. */
-export const MAIN_POOL_NEIGHBORS = POOL_NEIGHBORS.filter(([name]) => /two statements|awaits first, with/.test(name));
+/** The most demanding listener and pool class. further-pools.spec.ts has the others. */
+export const MAIN_POOL_NEIGHBORS = POOL_NEIGHBORS.filter(([name]) => /acquire.*two|awaits first, with/.test(name));
 
 export function describeFullPool(neighbors: typeof POOL_NEIGHBORS): void {
   describe.each(neighbors)('with a full pool and %s', (_, neighbor) => {

@@ -159,12 +159,16 @@ const restoring = (...names: string[]): Neighbor => ({
 const isOwnRollback = (does: string, place: string) =>
   does.endsWith('after an error') && place === 'the runner, in a transaction';
 
+/** For each wrapper, one row for each place. */
+const PLACED = Object.entries(WRAPPERS).map(([does, wrapper]) =>
+  placesOf(wrapper)
+    .filter(([place]) => !isOwnRollback(does, place))
+    .map(([place, neighbor]): [string, Neighbor] => [`a wrapper that ${does} (${place})`, neighbor]),
+);
+
+/** Each wrapper at one place, and the places in turn. */
 export const WRAPPER_ROWS: [string, Neighbor][] = [
-  ...Object.entries(WRAPPERS).flatMap(([does, wrapper]) =>
-    placesOf(wrapper)
-      .filter(([place]) => !isOwnRollback(does, place))
-      .map(([place, neighbor]): [string, Neighbor] => [`a wrapper that ${does} (${place})`, neighbor]),
-  ),
+  ...PLACED.flatMap((rows, wrapper) => rows.filter((_, place) => place === wrapper % rows.length)),
   [
     'a wrapper of the client whose comment differs each time',
     {
@@ -175,3 +179,5 @@ export const WRAPPER_ROWS: [string, Neighbor][] = [
   ["code that removes the wrappers of a runner's query()", { ...restoring('query'), hidesWrites: true }],
   ["code that removes the wrappers of a runner's commitTransaction()", restoring('commitTransaction')],
 ];
+
+export const FURTHER_WRAPPER_ROWS = PLACED.flat().filter((row) => !WRAPPER_ROWS.includes(row));
