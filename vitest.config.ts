@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
+import { LIST_TESTS } from './test/support/runner/list-tests.js';
 import { LongestFirst } from './test/support/runner/longest-first.js';
 import { RELEASE_TESTS } from './test/support/runner/release-tests.js';
 import { testsOfOtherSuites } from './test/support/runner/suites.js';
@@ -76,7 +77,7 @@ const shared = {
     // Loading Nest and TypeORM for each file took longer than many a file's tests.
     isolate: false,
     include: TESTS,
-    exclude: [...EXCLUDED, ...ISOLATED, ...RELEASE_TESTS],
+    exclude: [...EXCLUDED, ...ISOLATED, ...LIST_TESTS, ...RELEASE_TESTS],
   },
 };
 
@@ -97,6 +98,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       shared,
+      { ...ours, test: { ...shared.test, name: 'lists', include: [...LIST_TESTS], exclude: EXCLUDED } },
       { ...ours, test: { ...PATIENCE, name: 'isolated', include: ISOLATED, exclude: EXCLUDED } },
       {
         ...ours,

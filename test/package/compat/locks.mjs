@@ -58,7 +58,8 @@ export async function writeLock(name, application, tarball) {
   await writeJson(lockFileOf(name), { requested: requestedBy(name), ...lock });
 }
 
-async function readLock(name) {
+/** Throws if the lock file is out of date. */
+export async function readLock(name) {
   if (!(name in lockedApplications)) throw new Error(`"${name}" has no lock file. Run it without --locked.`);
   const { requested, ...lock } = await readJson(lockFileOf(name));
   if (!isDeepStrictEqual(requested, requestedBy(name))) {

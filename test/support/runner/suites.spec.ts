@@ -1,14 +1,15 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { readDurations, recordDurations } from './durations.js';
+import { LIST_TESTS } from './list-tests.js';
 import { LongestFirst } from './longest-first.js';
 import { needsOf, ROOT } from './needs.js';
-import { RELEASE_TESTS } from './release-tests.js';
+import { RELEASE_TESTS, REPEATED_TESTS } from './release-tests.js';
 import { LIBRARY_FOLDERS } from './suites.js';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -31,17 +32,14 @@ function runBy(script: string, ...args: string[]): Promise<string[]> {
 describe('the test commands', { timeout: 120_000 }, () => {
   let all: string[];
   let library: string[];
+  let lists: string[];
   let release: string[];
   beforeAll(async () => {
     all = await listedBy([]);
     library = await runBy('test');
+    lists = await runBy('test:lists');
     release = await runBy('test:release');
-    expect(all).toContain('[shared] test/support/runner/suites.spec.ts');
-  });
-
-  it('each test file belongs to exactly one of npm test, test:system and test:release', async () => {
-    const system = await runBy('test:system');
-    expect([...library, ...system, ...release].toSorted()).toEqual(all);
+    expect(all).toContain('[lists] test/support/runner/suites.spec.ts');
   });
 
   it('npm test runs all files of its folders, and no others', () => {
@@ -57,19 +55,45 @@ describe('the test commands', { timeout: 120_000 }, () => {
     expect(needy, "move these files to their feature's subfolder system/").toEqual([]);
   });
 
-  it('test:release has every file of its list', () => {
+  it('test:lists and test:release have every file of their lists', () => {
+    expect(lists).toEqual(LIST_TESTS.map((file) => `[lists] ${file}`).sort());
     expect(release).toEqual(RELEASE_TESTS.map((file) => `[release] ${file}`).sort());
   });
 
+  it('test:lists has every test with a snapshot', () => {
+    const withSnapshot = all.filter((line) => /\.toMatch\w*Snapshot\(/.test(read(fileOf(line))));
+    expect(withSnapshot).not.toEqual([]);
+    expect(lists).toEqual(expect.arrayContaining(withSnapshot));
+  });
+
+  it('test:lists installs no server', () => {
+    expect(needsOf(LIST_TESTS.map((file) => join(ROOT, file))).servers).toEqual([]);
+  });
+
+  it('test:release with a folder runs only its files in that folder', async () => {
+    expect(await runBy('test:release', 'test/core/transaction/model')).toEqual([
+      '[release] test/core/transaction/model/further-model.spec.ts',
+    ]);
+  });
+
+  it('every change runs each file that test:release repeats', () => {
+    const inCi = all.filter((line) => !release.includes(line)).map(fileOf);
+    expect(REPEATED_TESTS.filter((file) => !inCi.includes(file))).toEqual([]);
+  });
+
   it.each([
-    ['the chaos tests', /system\/chaos\//],
-    ['one fault run for each broker', /over-brokers\/(jetstream|kafka|rabbitmq|redis-streams|sqs)\.spec/],
-    ['the data and the public names of every release', /release\/(compatibility|cli|stored-formats)\.spec/],
-    ['the README in a new application', /compat\/compat\.spec/],
-    ['the demo', /e2e\/demo\.spec/],
+    ['the crash windows', /system\/chaos\/crash-window-/],
+    [
+      'the data and the public names of every release',
+      /release\/(compatibility|cli|public-surface|stored-formats)\.spec/,
+    ],
   ])('every change runs %s', (_, path) => {
     expect(all).toContainEqual(expect.stringMatching(path));
     expect(release).not.toContainEqual(expect.stringMatching(path));
+  });
+
+  it.each(readdirSync(join(ROOT, 'libs/outbox/src/brokers')))('every change runs tests of brokers/%s', (folder) => {
+    expect(all).toContainEqual(expect.stringContaining(`[shared] test/brokers/${folder}/`));
   });
 
   it('npm test has a direct test of each guarantee', () => {
@@ -94,7 +118,7 @@ describe('the test commands', { timeout: 120_000 }, () => {
   });
 
   it('.ci/run runs each test file exactly once, except those of test:release', async () => {
-    const files = [...library, ...release];
+    const files = [...lists, ...library, ...release];
     for (const [, args = ''] of read('.ci/run').matchAll(/run_tests run test:system -- (.+)/g))
       files.push(...(await runBy('test:system', ...args.replaceAll("'", '').split(' '))));
     expect(files.toSorted()).toEqual(all);

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseCLI } from 'vitest/node';
+import { LIST_TESTS } from './list-tests.js';
 import { ROOT } from './needs.js';
 import { RELEASE_TESTS } from './release-tests.js';
 
@@ -16,13 +17,14 @@ export const LIBRARY_FOLDERS: readonly string[] = [
 ];
 
 /**
- * The files that a run leaves to the other commands. `--mode` names the suite, except that the release suite is a project.
+ * The files that a run leaves to the other commands. `--mode` names the suite, except that the lists and the release suite are projects.
  *
  * @param args the arguments of Vitest.
  */
 export function testsOfOtherSuites(args: readonly string[]): readonly string[] {
   const { filter: paths, options } = parseCLI(['vitest', ...args]);
-  if (options.mode === 'system') return [...LIBRARY_FOLDERS.map((folder) => `${folder}/*.spec.ts`), ...RELEASE_TESTS];
+  if (options.mode === 'system')
+    return [...LIBRARY_FOLDERS.map((folder) => `${folder}/*.spec.ts`), ...LIST_TESTS, ...RELEASE_TESTS];
   // `npm test -- <path>` runs any file.
   return options.mode === 'library' && paths.length === 0
     ? ['apps/**', 'bench/**', ...outsideLibraryFolders('test')]
