@@ -14,7 +14,10 @@ export const STALE_EVENT = 'STALE_EVENT';
 export const STALE_STEP =
   "Compare it with its aggregate's data. Then redrive it with --allow-out-of-order to apply it anyway, or discard it.";
 
-/** The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. */
+/**
+ * The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. Keep the
+ * wording: a sender of another version compares it.
+ */
 export const STALE_PROBLEM =
   'the event is stale. Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
 
