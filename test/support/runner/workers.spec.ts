@@ -4,11 +4,11 @@ import { countWorkers, readConnectionLimit } from './workers.js';
 
 it.each([
   [1, 300, 3],
-  [2, 300, 3],
-  [4, 300, 5],
+  [2, 300, 4],
+  [4, 300, 6],
   [16, 300, 6],
   [16, 100, 3],
-  [16, 1000, 17],
+  [16, 1000, 18],
 ])('%i cores and %i connections give %i workers', (cores, connections, workers) => {
   expect(countWorkers(cores, connections)).toBe(workers);
 });

@@ -6,9 +6,9 @@ const LEAST_WORKERS = 3;
 /** A test file with several applications and processes holds up to this many connections to the shared server. */
 const CONNECTIONS_PER_WORKER = 50;
 
-/** One worker more than there are cores, as far as the server's connections allow. */
+/** Two workers more than there are cores, as far as the server's connections allow. */
 export function countWorkers(cores: number, connections: number): number {
-  return Math.max(LEAST_WORKERS, Math.min(cores + 1, Math.floor(connections / CONNECTIONS_PER_WORKER)));
+  return Math.max(LEAST_WORKERS, Math.min(cores + 2, Math.floor(connections / CONNECTIONS_PER_WORKER)));
 }
 
 /** @param url the server that the tests use instead of the embedded one. */
