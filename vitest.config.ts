@@ -99,7 +99,7 @@ export default defineConfig({
     projects: [
       shared,
       { ...ours, test: { ...shared.test, name: 'lists', include: [...LIST_TESTS], exclude: EXCLUDED } },
-      { ...ours, test: { ...PATIENCE, name: 'isolated', include: ISOLATED, exclude: EXCLUDED } },
+      { ...ours, test: { ...PATIENCE, name: 'isolated', include: ISOLATED, exclude: [...EXCLUDED, ...RELEASE_TESTS] } },
       {
         ...ours,
         test: {

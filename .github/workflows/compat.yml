@@ -22,7 +22,7 @@ jobs:
             command: >-
               npm run update-pins -- --peers &&
               .ci/run test/brokers/ test/formats/ test/application/ test/core/event/ test/core/inbox/ test/core/telemetry/
-              test/dashboard/parked-browser.spec.ts test/operations/search/ test/release/rolling-upgrade/two-services.spec.ts test/system/e2e/ test/system/faults/
+              test/dashboard/parked-browser.spec.ts test/operations/search/ test/release/rolling-upgrade/two-services.spec.ts test/release/rolling-upgrade/further-services.spec.ts test/system/e2e/ test/system/faults/
               test/cli/held-aggregates.spec.ts test/dashboard/held-browser.spec.ts test/release/rolling-upgrade/parked-messages.spec.ts
     runs-on: ubuntu-latest
     container:

@@ -26,7 +26,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase } from '../support/database.js';
-import { codeBlocks, pages, wordsOf } from './pages.js';
+import { pages, wordsOf } from './pages.js';
 
 // The README quotes this file.
 
@@ -162,9 +162,4 @@ it("the README's sender and receiver ship each order once, also if its event is 
   const confirmed = await orders.query('select id from orders where "isConfirmed" order by id');
   expect(confirmed).toHaveLength(2);
   expect(await shipping.query('select "orderId" as id from shipments order by 1')).toEqual(confirmed);
-});
-
-it('every TypeScript block of the README quotes this file', () => {
-  const notes = codeBlocks('ts').flatMap(({ place, note }) => (place.startsWith('README.md') ? note : []));
-  expect(new Set(notes)).toEqual(new Set(['quote=test/docs/readme.spec.ts']));
 });

@@ -137,3 +137,8 @@ function trackedFiles(): string[] {
 function unindented(code: string): string {
   return code.replace(/^ +/gm, '');
 }
+
+it('every TypeScript block of the README quotes its test', () => {
+  const notes = codeBlocks('ts').flatMap(({ place, note }) => (place.startsWith('README.md') ? note : []));
+  expect(new Set(notes)).toEqual(new Set(['quote=test/docs/readme.spec.ts']));
+});

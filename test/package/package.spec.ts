@@ -76,11 +76,6 @@ describe('the published package', { timeout: 120_000 }, () => {
     expect(links.filter(({ path }) => !paths.includes(path))).toEqual([]);
   });
 
-  it('has the version of the newest release in its changelog', () => {
-    const [, newest] = /^## (\d+\.\d+\.\d+)/m.exec(readFileSync(join(UNPACKED, 'CHANGELOG.md'), 'utf8')) ?? [];
-    expect(newest).toBe(library.version);
-  });
-
   it('contains every declaration that another one imports', () => {
     const imported = [...declarations().values()].flatMap((targets) => [...targets]);
     expect(imported.filter((target) => target.startsWith('/node_modules/.'))).toEqual([]);

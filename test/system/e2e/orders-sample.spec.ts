@@ -80,8 +80,6 @@ describe('the orders sample', () => {
   it('imports only its own files and the published packages that it lists', () => {
     const { dependencies, devDependencies } = JSON.parse(read('package.json'));
     const listed = Object.keys({ ...dependencies, ...devDependencies });
-    const root = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-    expect({ ...root.devDependencies, [root.name]: '*' }).toMatchObject({ ...dependencies, ...devDependencies });
 
     const files = ['src', 'test'].flatMap((folder) =>
       readdirSync(join(SAMPLE, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),

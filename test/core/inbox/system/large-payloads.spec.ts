@@ -37,6 +37,11 @@ describe('a large payload with a schema', () => {
     expect((await send({ skus: [...skus, 1] })).json?.problems).toEqual([expect.stringMatching(/^skus\.6000: /)]);
   });
 
+  it('is refused with 413 if it has too many values', async () => {
+    const { status, text } = await send({ skus: Array(600_000).fill(0) });
+    expect([status, text]).toEqual([413, expect.stringContaining('at most 524288')]);
+  });
+
   it('gets a short response for thousands of unknown keys', async () => {
     const { status, text } = await send(Object.fromEntries(skus.map((sku) => [sku, 1])));
     expect([status, text.length < 1000]).toEqual([422, true]);

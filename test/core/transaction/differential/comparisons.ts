@@ -21,6 +21,7 @@ import { OPERATIONS, type OperationName } from './worker/operations.js';
 
 const HERE = fileURLToPath(new URL('.', import.meta.url));
 export const SETUPS = Object.keys(STYLES_OF_SETUP) as Setup[];
+export const MAIN_SETUPS_OF_0_3: readonly Setup[] = ['TypeORM alone', '@avallone-io/rls'];
 const NAMES = Object.keys(OPERATIONS) as OperationName[];
 
 interface Stack {

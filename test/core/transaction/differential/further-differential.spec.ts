@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
-import { SETUPS, TYPEORM_0_3, testSetups } from './comparisons.js';
+import { MAIN_SETUPS_OF_0_3, SETUPS, TYPEORM_0_3, testSetups } from './comparisons.js';
 
 describe(TYPEORM_0_3.name, () =>
-  testSetups({ ...TYPEORM_0_3, setups: SETUPS.filter((setup) => setup !== '@avallone-io/rls') }),
+  testSetups({ ...TYPEORM_0_3, setups: SETUPS.filter((setup) => !MAIN_SETUPS_OF_0_3.includes(setup)) }),
 );
