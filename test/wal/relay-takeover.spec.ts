@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ChildProgram } from '../support/child-process.js';
@@ -78,6 +79,8 @@ describe('the process that reads the WAL', () => {
       while (!isStopped) {
         await app.dataSource.transaction((manager) => app.outbox.emit(manager, step(aggregate, 1)));
         emitted += 1;
+        // An aggregate's events are delivered one at a time, so unpaced emits would build a long backlog.
+        await wait(10);
       }
     };
     const emitters = Promise.all(AGGREGATES.map(emit));
