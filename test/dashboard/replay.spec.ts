@@ -73,6 +73,14 @@ describe("the dashboard's replay", () => {
     expect(await app.database.query('select from outbox_delivery')).toEqual([]);
     expect((await start({ destination: 'mail', allowRepeats: true })).status).toBe(200);
   });
+
+  it("needs permission for events beyond the dashboard's own dedupeWindowMs", async () => {
+    const app = await withDelivered(1, { dashboard: { dedupeWindowMs: 86_400_000 } });
+    await app.database.query("update outbox_event set created_at = created_at - interval '2 days'");
+    const response = await app.post('replay', { ...NOTES, ...CHANGE, atMost: 1 });
+    expect(await response.text()).toContain('could be applied twice');
+    expect(await app.database.query('select from outbox_delivery')).toEqual([]);
+  });
 });
 
 describe('a replay that runs in another process', () => {
