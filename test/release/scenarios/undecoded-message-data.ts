@@ -2,12 +2,11 @@ import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
 import { Inbox, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, useUpgraded } from './released-files.js';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { CHANGE, type ReleasedDatabase, useUpgraded } from '../released-files.js';
 
-const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.8.0').includes(release));
 const TYPE = 'document.scanned';
 const PAYLOAD = { text: 'Größe 😀 '.repeat(200) };
 const NOT_JSON = Buffer.alloc(2048, Buffer.from([0, 255]));
@@ -29,8 +28,8 @@ class Documents {
   }
 }
 
-// The data of 0.8.0/write-database.mjs.
-describe.each(WRITTEN)('the undecoded parked messages in $dump of $release', (released) => {
+/** Tests the data of 0.8.0/write-database.mjs. */
+export function testUndecodedMessageData(released: ReleasedDatabase): void {
   let app: OutboxQueue;
   let parked: ParkedMessageService;
   const start = useUpgraded(released);
@@ -75,4 +74,4 @@ describe.each(WRITTEN)('the undecoded parked messages in $dump of $release', (re
       { messageId: 'not-json', body: NOT_JSON, error: expect.stringContaining('UTF-8') },
     ]);
   });
-});
+}

@@ -6,12 +6,11 @@ import {
   RetentionService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, sent, useUpgraded } from './released-files.js';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { CHANGE, type ReleasedDatabase, sent, useUpgraded } from '../released-files.js';
 
-const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.6.0').includes(release));
 const TYPES = ['held-by-backfill', 'held-by-replay', 'hold-released'];
 
 @OutboxEvent('pruned.changed', { aggregate: 'pruned', aggregateId: 'id', ordered: true })
@@ -19,8 +18,8 @@ class PrunedChanged {
   id: string;
 }
 
-// The data of 0.6.0/write-database.mjs.
-describe.each(WRITTEN)('the retention holds in $dump of $release', (released) => {
+/** Tests the data of 0.6.0/write-database.mjs. */
+export function testRetentionHoldData(released: ReleasedDatabase): void {
   let app: OutboxQueue;
   let registry: MemoryTransport;
   let mirror: MemoryTransport;
@@ -82,4 +81,4 @@ describe.each(WRITTEN)('the retention holds in $dump of $release', (released) =>
     await app.dispatcher.drain();
     expect(sent(registry)).toEqual(['pruned 4']);
   });
-});
+}
