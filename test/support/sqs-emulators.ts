@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildApp } from 'fauxqs';
 import { type BrokerServer, startBrokerServer } from './broker-server.js';
+import { startLocalFauxqs } from './fauxqs.js';
 import { installedServer } from './installed-server.js';
 
 /** Both emulators keep their queues in memory, so they cannot be restarted. */
@@ -25,12 +25,6 @@ export function startElasticmq(): Promise<SqsEmulator> {
     const jvm = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', `-Dconfig.file=${file}`];
     return { args: [...jvm, '-cp', join(elasticmq.folder(), '*'), 'org.elasticmq.server.Main'] };
   });
-}
-
-/** The package's own `startFauxqs()` listens on every interface. */
-export async function startLocalFauxqs(): Promise<SqsEmulator> {
-  const app = buildApp({ logger: false });
-  return { url: await app.listen({ port: 0, host: '127.0.0.1' }), stop: () => app.close() };
 }
 
 export const SQS_EMULATORS = [

@@ -10,8 +10,8 @@ import { outgoingEvent, publishOne } from '../../core/transport/transport-events
 import { ACCOUNT, type BrokerChoice, transportOf } from '../../processes/broker-choice.js';
 import { beforeTimer } from '../../support/before-timer.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { startLocalFauxqs } from '../../support/fauxqs.js';
 import { mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
-import { startLocalFauxqs } from '../../support/sqs-emulators.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
 
 /** All connections, whatever they began with. */

@@ -12,7 +12,7 @@ import { ACCOUNT, type BrokerChoice, transportOf } from '../../processes/broker-
 import { nats } from '../../support/brokers.js';
 import { byHand } from '../../support/by-hand.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { startLocalFauxqs } from '../../support/sqs-emulators.js';
+import { startLocalFauxqs } from '../../support/fauxqs.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
 
 interface Place {

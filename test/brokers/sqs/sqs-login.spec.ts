@@ -6,7 +6,8 @@ import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { sectionOf } from '../../docs/load-example.js';
 import { loadWith, publishAndClose } from '../../docs/transport-page.js';
-import { type SqsEmulator, startLocalFauxqs } from '../../support/sqs-emulators.js';
+import { startLocalFauxqs } from '../../support/fauxqs.js';
+import type { SqsEmulator } from '../../support/sqs-emulators.js';
 import { consume } from '../shared/server-harness.js';
 
 const KEYS = { accessKeyId: 'test', secretAccessKey: 's3cret' };

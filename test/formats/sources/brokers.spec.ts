@@ -29,8 +29,8 @@ import { lastValueFrom } from 'rxjs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Faults, startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { rabbitmq, redis } from '../../support/brokers.js';
+import { startLocalFauxqs } from '../../support/fauxqs.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
-import { startLocalFauxqs } from '../../support/sqs-emulators.js';
 
 const PATIENT = { timeout: 20_000 };
 

@@ -66,6 +66,10 @@ describe('the test commands', { timeout: 120_000 }, () => {
     expect(lists).toEqual(expect.arrayContaining(withSnapshot));
   });
 
+  it('test:lists installs no server', () => {
+    expect(needsOf(LIST_TESTS.map((file) => join(ROOT, file))).servers).toEqual([]);
+  });
+
   it('test:release with a folder runs only its files in that folder', async () => {
     expect(await runBy('test:release', 'test/core/transaction/model')).toEqual([
       '[release] test/core/transaction/model/further-model.spec.ts',

@@ -9,8 +9,8 @@ import { ACCOUNT } from '../../processes/broker-choice.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
 import { createCertificate } from '../../support/certificate.js';
 import { listenDuringTest, startConnectProxy } from '../../support/connect-proxy.js';
+import { startLocalFauxqs } from '../../support/fauxqs.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
-import { startLocalFauxqs } from '../../support/sqs-emulators.js';
 import { temporaryNatsStream, temporaryRedisName } from '../../support/temporary-brokers.js';
 
 /** The variables that tell test/processes/memory-paths.ts where to send. What they name is removed after the test. */
