@@ -237,6 +237,23 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
   });
 
   describe('an operator', () => {
+    it.each([
+      ['replay', /^Replay \d/],
+      ['dead-letters', /^Discard all/],
+    ])('cannot act on the old filter of %s after an edit', async (section, name) => {
+      await open(section);
+      if (section === 'dead-letters') await page.locator('summary').click();
+      await page.getByLabel('Aggregate id').fill('C-3');
+      await page.keyboard.press('Enter');
+      await page.getByRole('button', { name, disabled: false }).waitFor();
+      await page.getByLabel('Aggregate id').fill('B-7');
+      await Promise.all([page.waitForResponse(/overview/), lookAgain(page)]);
+      expect(await page.getByRole('button', { name }).count()).toBe(0);
+      await page.keyboard.press('Enter');
+      await page.getByRole('button', { name }).click();
+      await page.getByRole('dialog').getByText('aggregate id B-7').waitFor();
+    });
+
     it('redrives and discards what blocks an aggregate, and replays the discarded event', async () => {
       await open('blocked-aggregates');
       app.recover();

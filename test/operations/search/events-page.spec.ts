@@ -28,23 +28,6 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     faults.push((await openPage(page, app, { section, ...options })).faults);
   };
 
-  it.each([
-    ['replay', /^Replay \d/],
-    ['dead-letters', /^Discard all/],
-  ])('an operator cannot act on the old filter of %s after an edit', async (section, name) => {
-    await open(section);
-    if (section === 'dead-letters') await page.locator('summary').click();
-    await page.getByLabel('Aggregate id').fill('C-3');
-    await page.keyboard.press('Enter');
-    await page.getByRole('button', { name, disabled: false }).waitFor();
-    await page.getByLabel('Aggregate id').fill('B-7');
-    await Promise.all([page.waitForResponse(/overview/), lookAgain(page)]);
-    expect(await page.getByRole('button', { name }).count()).toBe(0);
-    await page.keyboard.press('Enter');
-    await page.getByRole('button', { name }).click();
-    await page.getByRole('dialog').getByText('aggregate id B-7').waitFor();
-  });
-
   it('an operator can search by aggregate id, follow the link to the blocking event, and retry that event', async () => {
     await open('events?emittedAfter=2020-01-31T10:00:05Z');
     await page.getByLabel('Aggregate id').fill('A-1042');

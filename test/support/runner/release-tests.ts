@@ -24,7 +24,7 @@ const REPETITIONS_BY_ORIGINAL: Readonly<Record<string, readonly string[]>> = {
   'core/transaction/model/transaction-model': ['core/transaction/model/further-model'],
   'core/transaction/neighbors/full-pool': ['core/transaction/neighbors/further-pools'],
   'core/transaction/neighbors/neighbors': ['core/transaction/neighbors/further-wrappers'],
-  'dashboard/dashboard-browser': ['dashboard/live-browser', 'dashboard/overview-browser'],
+  'dashboard/dashboard-browser': ['dashboard/overview-browser'],
   'docs/links': ['docs/site'],
   'operations/health/operations-health': ['operations/health/operations-health-plan'],
   'package/bundling/library': ['package/bundling/application'],
