@@ -3,6 +3,7 @@
  * servers, versions, sizes or setups. `.ci/run` leaves it out, and the hosted CI runs it.
  */
 const REPETITIONS_BY_ORIGINAL: Readonly<Record<string, readonly string[]>> = {
+  'brokers/deployment/graceful-deployment': ['brokers/deployment/further-queues'],
   'brokers/kafka/inbox-over-kafka': [
     'system/e2e/over-brokers/kafka',
     'system/faults/kafka-consumer',

@@ -42,7 +42,7 @@ export interface BrokerMessage {
   readonly isNearDeliveryLimit?: boolean | undefined;
   /** Aborts when the server that received the message starts closing. */
   readonly closing?: AbortSignal | undefined;
-  /** Aborts when this process can no longer settle the message. Default: `closing`. */
+  /** Aborts when the broker takes the message back, or is about to. Default: `closing`. */
   readonly revoked?: AbortSignal | undefined;
   /** True if nobody can get a reply. The message is then an event, even if Nest dispatches it as a request. */
   readonly hasNoCaller?: boolean;

@@ -11,6 +11,9 @@ export interface Channel
     Record<'ackAll' | 'nackAll', (...flags: unknown[]) => unknown> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
+  consume(queue: string, ...others: unknown[]): Promise<{ readonly consumerTag: string }>;
+  cancel(consumerTag: string): Promise<unknown>;
+  registerConsumer(consumerTag: string, onMessage: () => void): void;
 }
 
 /** A consumer's messages that wait for a retry, or for an earlier event. */

@@ -12,9 +12,8 @@ import { RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from '../../shared/routing/routing.js';
 import type { Channel } from './inbox-channel.js';
 import { handlersOfOversized, type Packet, patternText, type SelectingServer } from './oversized-message.js';
-import { findUnorderedDeclaration } from './queue-declaration.js';
 import { MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
-import { declaresQueue, keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
+import { findUnorderedQueue, keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
 
 const WILDCARD = /[*#]/;
 
@@ -53,10 +52,7 @@ export const rabbitmqAdapter: BrokerAdapter = {
     return 'the RabbitMQ server of this application acknowledges messages automatically ("noAck" is true, the default in Nest), so an event whose handler fails would be lost. Set "noAck: false" in its options.';
   },
 
-  findUnorderedQueue(server) {
-    if (!isRabbitmqServer(server) || !declaresQueue(server)) return undefined;
-    return findUnorderedDeclaration(server.queue, server.options.queueOptions ?? {});
-  },
+  findUnorderedQueue: (server) => (isRabbitmqServer(server) ? findUnorderedQueue(server) : undefined),
 
   adviseOtherHandlers(server) {
     if (!isRabbitmqServer(server)) return undefined;

@@ -3,7 +3,7 @@ import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } 
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
 import { type Channel, InboxChannel, SETTLED } from './inbox-channel.js';
 
-/** For each channel of Nest's server, a signal that aborts when it closes, which returns its messages to the queue. */
+/** For each channel of Nest's server, a signal that aborts when it closes or is about to, which returns its messages to the queue. */
 const CLOSED = new WeakMap<Channel, AbortSignal>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
@@ -94,11 +94,11 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 }
 
-/** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(channel: Channel, health: ConsumerHealth, prefetchCount: number): AbortSignal {
+/** Prepares a new channel for the inbox's messages. Once the result aborts, as it does when the channel closes, none of them starts. */
+export function prepareChannel(channel: Channel, health: ConsumerHealth, prefetchCount: number): AbortController {
   InboxChannel.of(channel, health, prefetchCount);
   const closed = new AbortController();
   CLOSED.set(channel, closed.signal);
   channel.on('close', () => closed.abort());
-  return closed.signal;
+  return closed;
 }

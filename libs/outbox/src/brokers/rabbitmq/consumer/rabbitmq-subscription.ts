@@ -3,8 +3,10 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
+import type { UnorderedQueue } from '../../shared/unordered-queue.js';
+import { deferCancel } from './defer-cancel.js';
 import type { Channel } from './inbox-channel.js';
-import type { QueueDeclaration } from './queue-declaration.js';
+import { findUnorderedDeclaration, type QueueDeclaration } from './queue-declaration.js';
 import { prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
@@ -35,22 +37,28 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   const logger = new Logger('Inbox');
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
+  let isClosing = false;
   let disconnecting: Promise<void> | undefined;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
 
   // Nest's `close` rejects while the connection is closing, which would end the application's shutdown.
-  wrapRequiredMethod(
-    server,
-    'close',
-    (close) =>
-      (...args) =>
-        disconnecting?.then(() => close(...args)) ?? close(...args),
-  );
+  wrapRequiredMethod(server, 'close', (close) => (...args) => {
+    isClosing = true;
+    return disconnecting?.then(() => close(...args)) ?? close(...args);
+  });
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const [{ health } = guarded.firstHandler().inbox] = guarded.inboxes;
-    const closed = prepareChannel(channel, health, Number(server.options.prefetchCount));
+    const [{ health, shutdown } = guarded.firstHandler().inbox] = guarded.inboxes;
+    const ending = prepareChannel(channel, health, Number(server.options.prefetchCount));
+    const closed = ending.signal;
+    isClosing = false;
+    deferCancel(channel, (queue) => {
+      const defers = (isClosing || shutdown.signal.aborted) && queue === server.queue && !findUnorderedQueue(server);
+      // A standalone microservice closes its server before the inbox stops.
+      if (defers) ending.abort();
+      return defers;
+    });
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;
@@ -84,7 +92,11 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   });
 }
 
-export function declaresQueue({ queue, options }: SubscribingServer): boolean {
+export function findUnorderedQueue(server: SubscribingServer): UnorderedQueue | undefined {
+  return declaresQueue(server) ? findUnorderedDeclaration(server.queue, server.options.queueOptions ?? {}) : undefined;
+}
+
+function declaresQueue({ queue, options }: SubscribingServer): boolean {
   return queue === '' || !(options.noAssert ?? options.queueOptions?.noAssert);
 }
 

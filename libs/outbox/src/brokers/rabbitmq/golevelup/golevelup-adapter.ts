@@ -12,7 +12,7 @@ import type { BrokerMessage, Reservation } from '../../shared/broker-message.js'
 import { type NoteSkip, RetryLoop } from '../../shared/retry-loop.js';
 import { SkippedTypes } from '../../shared/routing/skipped-types.js';
 import type { InboxChannel } from '../consumer/inbox-channel.js';
-import { connectionsOf } from './subscriber-settings.js';
+import { connectionsOf, mayKeepOrder } from './subscriber-settings.js';
 import { SubscriptionWatch } from './subscription-watch.js';
 
 /** The type of golevelup's execution contexts, and its position among the arguments of `create()`. */
@@ -49,20 +49,24 @@ export function attachToGolevelup(
     const skipped = new SkippedTypes();
     const noteSkip: NoteSkip = (type, source) => skipped.note(type, `${source}, subscription of ${handler.where}`);
     const subscriber = async (data: unknown, amqpMessage: AmqpMessage, ...others: unknown[]): Promise<void> => {
-      const [channel] = watches.flatMap((watch) => watch.channelOf(amqpMessage, handler.inbox.health) ?? []);
+      const [channel] = watches.flatMap((watch) => watch.channelsOf(amqpMessage, handler.inbox.health));
       const message = new GolevelupMessage(amqpMessage, channel, handler.inbox.shutdown);
       const loop = new RetryLoop(message, [handler], queues, noteSkip);
       attachMessages(amqpMessage, loop.messages);
       // The result is dropped, because golevelup would settle the message according to an interceptor's `Nack`.
       await loop
         .run(data, (input) => callHandler(input, amqpMessage, ...others))
-        .finally(() => channel?.release(amqpMessage));
-      if (!message.isAccepted)
+        .finally(() => message.isKept || channel?.release(amqpMessage));
+      if (!message.isAccepted && !message.isKept)
         throw new DeliveryError('The inbox has not processed the message, so it returns to its queue.');
     };
     // The connections exist by the time that golevelup builds its first handler.
     for (const connection of subscribers.size === 0 ? connectionsOf(modules) : []) {
-      const watch = new SubscriptionWatch(connection, subscribers);
+      const watch = new SubscriptionWatch(
+        connection,
+        subscribers,
+        (queue) => handlers.inbox.shutdown.signal.aborted && mayKeepOrder(queue, methods, connection),
+      );
       watches.push(watch);
       handlers.inbox.health.watch(`RabbitMQ connection "${connection.configuration.name}"`, () => watch.state);
     }
@@ -71,7 +75,7 @@ export function attachToGolevelup(
   });
 }
 
-/** Prevents a tight redelivery loop during shutdown. The shutdown waits for this delay. */
+/** Prevents a tight redelivery loop during shutdown, for a message whose channel is unknown. */
 const HOLD_WHILE_STOPPING_MS = 1000;
 
 /**
@@ -83,6 +87,8 @@ class GolevelupMessage implements BrokerMessage {
   readonly redelivers = true;
   readonly canWait = true;
   isAccepted = false;
+  /** The message stays reserved, so golevelup's acknowledgement has no effect, and the close of its channel requeues it. */
+  isKept = false;
 
   constructor(
     private readonly message: AmqpMessage,
@@ -123,9 +129,9 @@ class GolevelupMessage implements BrokerMessage {
     if (this.shutdown.signal.aborted) await this.handOver();
   }
 
-  /** Waits until the consumer is cancelled. A message requeued earlier would come back and use up deliveries. */
+  /** A nack would redeliver the message to this process, behind later ones, and use up its deliveries. */
   async handOver(): Promise<void> {
-    await this.shutdown.untilModulesAreDestroyed();
-    await pause(HOLD_WHILE_STOPPING_MS);
+    this.isKept = this.channel !== undefined;
+    if (!this.isKept) await pause(HOLD_WHILE_STOPPING_MS);
   }
 }

@@ -4,7 +4,7 @@ import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discov
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
-import { describeUnstatedOrder } from '../../shared/unordered-queue.js';
+import { describeUnstatedOrder, type UnorderedQueue } from '../../shared/unordered-queue.js';
 import { findUnorderedDeclaration, type QueueDeclaration } from '../consumer/queue-declaration.js';
 import type { ConsumingConnection } from './subscription-watch.js';
 
@@ -17,8 +17,8 @@ interface ConfiguredQueue {
 
 interface ConsumedQueue {
   readonly name: string;
-  /** Undefined if golevelup does not declare the queue. */
-  readonly declaration: QueueDeclaration | undefined;
+  /** Set if golevelup declares the queue, and it keeps no order across processes. */
+  readonly unordered: UnorderedQueue | undefined;
 }
 
 type SubscriberSettings = GolevelupHandler & Pick<ConfiguredQueue, 'createQueueIfNotExists'>;
@@ -67,10 +67,9 @@ function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnectio
 
 function findUnstatedOrder(handlers: InboxHandlers, connection: AmqpConnection): string[] {
   return handlers.all.flatMap(({ method, handler }) =>
-    queuesOf(method, connection).flatMap(({ name, declaration }) => {
-      const queue = declaration && findUnorderedDeclaration(name, declaration);
-      return queue === undefined ? [] : describeUnstatedOrder(queue, [handler]);
-    }),
+    queuesOf(method, connection).flatMap(({ unordered }) =>
+      unordered ? describeUnstatedOrder(unordered, [handler]) : [],
+    ),
   );
 }
 
@@ -87,6 +86,13 @@ function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): 
   );
 }
 
+/** Whether an inbox handler consumes this queue, and it may have a single active consumer. */
+export function mayKeepOrder(queue: string, methods: readonly HandlerMethod[], connection: AmqpConnection): boolean {
+  return methods
+    .flatMap((one) => queuesOf(one, connection))
+    .some(({ name, unordered }) => name === queue && !unordered);
+}
+
 /** The named queues that golevelup consumes for a method. Streams are omitted, because each consumer reads all of a stream. */
 function queuesOf({ golevelup, isOfController }: HandlerMethod, connection: AmqpConnection): ConsumedQueue[] {
   const { registerHandlers, enableControllerDiscovery, queues = [] } = connection.configuration;
@@ -101,7 +107,8 @@ function queuesOf({ golevelup, isOfController }: HandlerMethod, connection: Amqp
       queueOptions?.consumerOptions?.arguments?.['x-stream-offset'] !== undefined;
     // RabbitMQ refuses a second declaration that differs, so the first one decides.
     const declaring = uses.find((one) => one.createQueueIfNotExists !== false);
-    return queue && !isStream ? [{ name: queue, declaration: declaring && (declaring.options ?? {}) }] : [];
+    if (!queue || isStream) return [];
+    return [{ name: queue, unordered: declaring && findUnorderedDeclaration(queue, declaring.options ?? {}) }];
   });
 }
 

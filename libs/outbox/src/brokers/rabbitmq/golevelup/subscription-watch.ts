@@ -3,6 +3,7 @@ import { Logger } from '@nestjs/common';
 import type { ConsumerHealth, ServerState } from '../../../core/inbox/consumer-health.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import type { AmqpMessage } from '../../../formats/message.js';
+import { deferCancel } from '../consumer/defer-cancel.js';
 import { InboxChannel, type Channel as SettlingChannel } from '../consumer/inbox-channel.js';
 
 /** An amqplib channel. `consumers` has the tags of its active consumers. */
@@ -40,10 +41,14 @@ export class SubscriptionWatch {
   /** The reason for each lost consumer. */
   private readonly lost = new Map<Consumer, string>();
 
-  /** @param handlers the functions that the inbox has given to golevelup. */
+  /**
+   * @param handlers the functions that the inbox has given to golevelup.
+   * @param defersCancel whether a cancel of the queue's consumer is left to the close of its channel.
+   */
   constructor(
     private readonly connection: ConsumingConnection,
     private readonly handlers: ReadonlySet<unknown>,
+    private readonly defersCancel: (queue: string) => boolean,
   ) {
     const { channels, prefetchCount } = connection.configuration;
     for (const [name, managed] of Object.entries(connection.managedChannels ?? {})) {
@@ -60,15 +65,17 @@ export class SubscriptionWatch {
     return reasons.length === 0 ? { state: 'up' } : { state: 'down', reason: reasons.join('; ') };
   }
 
-  /** The channel that has just delivered the message, if it belongs to this connection. */
-  channelOf({ fields: { consumerTag = '' } }: AmqpMessage, health: ConsumerHealth): InboxChannel | undefined {
-    const [channel, prefetchCount] = [...this.openChannels].find(([one]) => one.consumers?.has?.(consumerTag)) ?? [];
-    return channel && InboxChannel.of(channel, health, prefetchCount);
+  /** The channels that can have delivered the message. There are several if the application reuses a consumer tag. */
+  channelsOf({ fields: { consumerTag = '' } }: AmqpMessage, health: ConsumerHealth): InboxChannel[] {
+    return [...this.openChannels]
+      .filter(([channel]) => channel.consumers?.has?.(consumerTag))
+      .map(([channel, prefetchCount]) => InboxChannel.of(channel, health, prefetchCount));
   }
 
   private watch(channel: Channel, prefetchCount: number | undefined): void {
     this.openChannels.set(channel, prefetchCount);
     channel.once('close', () => this.openChannels.delete(channel));
+    deferCancel(channel, this.defersCancel);
     // Runs before amqplib's listener, which forgets the tag.
     channel.prependListener('cancel', ({ consumerTag }: Pick<Consumer, 'consumerTag'>) =>
       this.lose(
