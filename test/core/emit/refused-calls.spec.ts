@@ -367,7 +367,7 @@ describe('a method without a mapping', () => {
     class Compiled {}
     const place = (result: object) => returning(async () => result, new RecordingOutbox(), Compiled)();
     await place(order());
-    await expect(place(Object.assign(new Order(), order()))).rejects.toThrow('does not declare: ');
+    await expect(place(Object.assign(new Order(), order()))).rejects.toThrow(/does not declare: .*below ES2022/);
   });
 });
 

@@ -7,12 +7,14 @@ import {
   createEvent,
   EmitsEvent,
   type EventClass,
+  eventSchema,
   OutboxEvent,
   Sensitive,
 } from 'nestjs-transactional-outbox';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { BaseEntity, BeforeInsert, Entity, PrimaryColumn } from 'typeorm';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { useApplications } from '../listeners/listener-app.js';
 import { automatic } from '../listeners/recording-listener.js';
 import { deliver, listenerOf } from './unit-listener.js';
@@ -105,6 +107,74 @@ describe('an entity in an event', () => {
     const { user }: UserCreated = Object(await deliver(new UserCreated(new User())));
     expect(user).toEqual({ email: 'ann@example.com', profile: { seenAt: AT } });
     expect(() => user.normalize()).toThrow(TypeError);
+  });
+});
+
+describe('an entity that is copied whole', () => {
+  @Entity()
+  class Member {
+    @PrimaryColumn('text') id = '1';
+    email = 'ann@example.com';
+    passwordHash: string | undefined = 'the-hash';
+  }
+
+  @OutboxEvent('member.registered', { aggregate: 'member' })
+  class Registered {
+    @AggregateId() id: string;
+    email: string;
+  }
+
+  async function mapping(eventClass: EventClass, mapped: object): Promise<unknown> {
+    class Members {
+      @EmitsEvent(eventClass, () => mapped)
+      async register() {
+        return true;
+      }
+    }
+    const outbox = new RecordingOutbox();
+    await outbox.attach(new Members()).register();
+    return outbox.events[0]?.payload;
+  }
+  const creating = (eventClass: EventClass, fields: object) => mapping(eventClass, createEvent(eventClass, fields));
+
+  describe.each([
+    ['createEvent()', creating],
+    ['a mapping', mapping],
+  ])('by %s', (_, emit) => {
+    it('is refused for a field that the event does not declare', async () => {
+      await expect(emit(Registered, new Member())).rejects.toThrow(
+        'the entity Member has fields that Registered does not declare: passwordHash. Nothing was stored.',
+      );
+    });
+
+    it('is stored if it has no other field, or if a schema or toJSON() chooses the fields', async () => {
+      const fields = { id: '1', email: 'ann@example.com' };
+      @OutboxEvent('member.registered', { aggregate: 'member' })
+      class Converted extends Registered {
+        toJSON() {
+          return { id: this.id, email: this.email };
+        }
+      }
+      @OutboxEvent('member.registered', { aggregate: 'member', aggregateId: 'id' })
+      class Loose extends eventSchema(z.looseObject({ id: z.string() })) {}
+      expect(await emit(Registered, Object.assign(new Member(), { passwordHash: undefined }))).toEqual(fields);
+      expect(await emit(Converted, new Member())).toEqual(fields);
+      expect(await emit(Loose, new Member())).toEqual({ ...new Member() });
+    });
+
+    it("is the only source that is refused: a listener's event may have a sender's new field", async () => {
+      class Received {
+        id = '1';
+        addedLater = true;
+      }
+      expect(await emit(Registered, new Received())).toEqual({ id: '1', addedLater: true });
+      expect(await emit(Registered, { ...new Received() })).toEqual({ id: '1', addedLater: true });
+    });
+  });
+
+  it('is stored if the other field is removed before the emit', async () => {
+    const event = Object.assign(createEvent(Registered, Object(new Member())), { passwordHash: undefined });
+    expect(await mapping(Registered, event)).toEqual({ id: '1', email: 'ann@example.com' });
   });
 });
 

@@ -108,7 +108,7 @@ describe('an emit', () => {
     }
     class Users {
       @EmitsEvent(UserCreated, (user: User) => {
-        const event = createEvent(UserCreated, user);
+        const event = createEvent(UserCreated, user as UserCreated);
         user.passwordHash = undefined; // too late for the event
         return event;
       })
@@ -116,7 +116,7 @@ describe('an emit', () => {
         return new User();
       }
 
-      @EmitsEvent(UserCreated, (user: User) => user)
+      @EmitsEvent(UserCreated, (user: User): UserCreated => user)
       async mapped() {
         return new User();
       }

@@ -610,7 +610,7 @@ it('a class whose compiler has removed its fields is checked, except for the key
   OutboxEvent('paid', { aggregate: 'order', aggregateId: 'id' })(Paid);
   await expect(deliver(createEvent(Paid, { id: '1', due: new Money() }))).rejects.toThrow('Paid.due would');
   const entity = Object.assign(new Tagged(), { id: '1', due: new Money() });
-  expect(await deliver(createEvent(Paid, entity))).toMatchObject({ due: { cents: 1250 } });
+  expect(await deliver(createEvent(Paid, entity as Paid))).toMatchObject({ due: { cents: 1250 } });
 });
 
 it('an emit does not construct an event that has only primitive fields', async () => {

@@ -15,9 +15,14 @@ export interface SnippetErrors {
   readonly texts: readonly string[];
 }
 
-/** Compiles snippets in one program, as the tests are compiled. */
+/**
+ * Compiles snippets in one program, as the tests are compiled.
+ *
+ * @param compiler the package. TypeScript 6 reads the built declarations, because it would take long to check the source.
+ */
 export function compileSnippets<Name extends string>(
   snippets: Readonly<Record<Name, string>>,
+  compiler: 'typescript-7' | 'typescript' = 'typescript-7',
 ): Record<Name, SnippetErrors> {
   const names = Object.keys(snippets) as Name[]; // Object.keys forgets the type of the keys
   mkdirSync(FOLDERS, { recursive: true });
@@ -25,9 +30,10 @@ export function compileSnippets<Name extends string>(
   try {
     for (const [index, name] of names.entries()) writeFileSync(join(folder, `${index}.ts`), snippets[name]);
     const files = names.map((_, index) => `${index}.ts`);
-    const config = { extends: join(ROOT, 'tsconfig.check.json'), files, include: [] };
+    const compilerOptions = compiler === 'typescript' ? { paths: {} } : {};
+    const config = { extends: join(ROOT, 'tsconfig.check.json'), compilerOptions, files, include: [] };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
-    const said = compile(folder);
+    const said = compile(folder, join(ROOT, 'node_modules', compiler, 'bin/tsc'));
     const compiled = names.map((name, index) => [name, errorsOf(said, `${index}.ts`, snippets[name])]);
     return Object.fromEntries(compiled) as Record<Name, SnippetErrors>;
   } finally {
@@ -35,15 +41,17 @@ export function compileSnippets<Name extends string>(
   }
 }
 
-/** The lines that begin an error: `0.ts(12,3): error TS2345: …`. */
-function compile(folder: string): string[] {
-  const compiler = join(ROOT, 'node_modules/typescript-7/bin/tsc');
+/** The errors, each with its indented details in one line: `0.ts(12,3): error TS2345: …`. */
+function compile(folder: string, compiler: string): string[] {
   try {
     execFileSync(process.execPath, [compiler, '-p', '.', '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
     return [];
   } catch (error) {
     const said = String((error as { stdout?: unknown }).stdout);
-    const errors = said.split('\n').filter((line) => /error TS\d+:/.test(line));
+    const errors = said
+      .replaceAll(/\n +/g, ' ')
+      .split('\n')
+      .filter((line) => /error TS\d+:/.test(line));
     const elsewhere = errors.filter((line) => !/^\d+\.ts\(/.test(line));
     if (errors.length === 0 || elsewhere.length > 0) throw new Error(`the snippets were not compiled:\n${said}`);
     return errors;

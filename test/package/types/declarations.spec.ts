@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 const LIBRARY = fileURLToPath(new URL('../../../libs/outbox', import.meta.url));
 const FOLDERS = fileURLToPath(new URL('.tmp', import.meta.url));
 
-const PROGRAM = `import { eventSchema, OutboxModule, type StandardSchema } from 'nestjs-transactional-outbox';
+const PROGRAM = `import { createEvent, EmitsEvent, type EventClass, eventSchema, OutboxModule, type StandardSchema } from 'nestjs-transactional-outbox';
 import { z } from 'zod';
 
 export function base<Schema extends StandardSchema<unknown, object>>(schema: Schema) {
@@ -20,6 +20,10 @@ export class Placed extends base(z.object({ cents: z.number() })) {}
 export class Paid extends eventSchema(z.union([z.object({ card: z.string() }), z.object({ iban: z.string() })])) {}
 export const fields = [new Placed().cents.toFixed(), new Paid().card?.length];
 
+export const EmitsPlaced = () => EmitsEvent(Placed);
+export const Emits = <E extends object>(type: EventClass<E>) => EmitsEvent(type);
+export const create = createEvent;
+
 type Options = Parameters<typeof OutboxModule.forRootAsync>[0];
 export const short: Options = { useFactory: () => ({ listeners: true }) };
 export const routed: Options = { useFactory: () => ({ routes: [{ events: [], to: [], when: (event) => 'id' in event }] }) };
@@ -28,7 +32,9 @@ export async function routesOf(options: Options): Promise<unknown[]> {
 }
 `;
 
-it('a module with declarations can export generic functions that return eventSchema()', { timeout: 180_000 }, () => {
+it('a module with declarations can export generic functions that return eventSchema() or EmitsEvent()', {
+  timeout: 180_000,
+}, () => {
   mkdirSync(FOLDERS, { recursive: true });
   const folder = mkdtempSync(join(FOLDERS, 'declarations-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

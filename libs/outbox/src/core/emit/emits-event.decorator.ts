@@ -1,15 +1,16 @@
 import type { StandardSchema } from '../event/event-schema.js';
 import 'reflect-metadata';
 import { Inject, type InjectionToken } from '@nestjs/common';
-import { type EntityManager, getMetadataArgsStorage } from 'typeorm';
+import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
-import { extendsMappedType, namesKey } from '../event/validation/declared-fields.js';
+import type { OnlyDeclared } from '../event/only-declared.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, type OptionNames } from '../support/options.js';
 import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
+import { refuseOtherResult } from './undeclared-fields.js';
 
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
@@ -22,6 +23,12 @@ const OPTION_NAMES: OptionNames<ComputedEmitsEventOptions<never>> = {
 
 /** What a mapping can return for an event class with a schema. */
 type MappedInput<Schema> = Schema extends StandardSchema<infer Input> ? Input | readonly Input[] : never;
+
+type Mapping<R, E, Schema, Given> = (
+  result: R,
+  // biome-ignore lint/suspicious/noExplicitAny: the arguments' types are those that the user writes in `map`.
+  ...args: any[]
+) => NoInfer<MappedEvent<E> | MappedInput<Schema>> & OnlyDeclared<Given, E, Schema>;
 
 type AsyncMethod<R> = (...args: never[]) => Promise<R>;
 
@@ -37,6 +44,16 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
   descriptor: TypedPropertyDescriptor<M>,
 ) => void;
 
+/** Decorates a method whose result is stored as the event `E`. */
+type ResultDecorator<R, E, Schema> = <M extends AsyncMethod<R>>(
+  target: object,
+  member: string | symbol,
+  descriptor: TypedPropertyDescriptor<M> & NoInfer<OnlyResultOf<M, E, Schema>>,
+) => void;
+
+/** An alias that is not exported, so that a user's declarations inline it. */
+type OnlyResultOf<M extends AsyncMethod<unknown>, E, Schema> = OnlyDeclared<Awaited<ReturnType<M>>, E, Schema>;
+
 /**
  * Runs the method and stores its event in a managed transaction. It joins an open transaction (ambient, an enclosing
  * `dataSource.transaction()`, or an active EntityManager among the arguments) or opens one, and injected repositories
@@ -45,22 +62,28 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
  *
  * It must decorate an instance method that returns a promise.
  *
- * @param map receives the method's result, then its arguments. If omitted, the result must be the event or have only its fields.
+ * @param map receives the method's result, then its arguments. If omitted, the result is the event. A field that the event's
+ * class does not declare is a compile error.
  */
-export function EmitsEvent<E extends object, R = unknown, Schema = never>(
+export function EmitsEvent<E extends object, R = unknown, Schema = never, Given = never>(
   eventClass: EventClass<E> & { readonly schema?: Schema },
-  // biome-ignore lint/suspicious/noExplicitAny: the arguments' types are those that the user writes in `map`.
-  map: (result: R, ...args: any[]) => MappedEvent<NoInfer<E>> | NoInfer<MappedInput<Schema>>,
+  map: Mapping<R, E, Schema, Given>,
   options?: ComputedEmitsEventOptions<R>,
 ): EmitsEventDecorator<R>;
 export function EmitsEvent<E extends object, Schema = never>(
   eventClass: EventClass<E> & { readonly schema?: Schema },
-): EmitsEventDecorator<MappedEvent<E> | MappedInput<Schema>>;
-export function EmitsEvent<E extends object, R extends MappedEvent<E> = MappedEvent<E>>(
-  eventClass: EventClass<E>,
+): ResultDecorator<MappedEvent<E> | MappedInput<Schema>, E, Schema>;
+export function EmitsEvent<E extends object, R extends MappedEvent<E> = MappedEvent<E>, Schema = never>(
+  eventClass: EventClass<E> & { readonly schema?: Schema },
   map: undefined,
   options: ComputedEmitsEventOptions<R>,
-): EmitsEventDecorator<NoInfer<R>>;
+): ResultDecorator<NoInfer<R>, E, Schema>;
+// Repeats the first overload, because TypeScript 7 reports only the error of the last.
+export function EmitsEvent<E extends object, R = unknown, Schema = never, Given = never>(
+  eventClass: EventClass<E> & { readonly schema?: Schema },
+  map: Mapping<R, E, Schema, Given>,
+  options: ComputedEmitsEventOptions<R>,
+): EmitsEventDecorator<R>;
 export function EmitsEvent(
   eventClass: EventClass,
   map?: (result: never, ...args: unknown[]) => unknown,
@@ -244,25 +267,8 @@ function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[
 function toEvent(spec: EmitsEventSpec, value: unknown): object {
   if (value instanceof spec.eventClass) return value;
   if (typeof value !== 'object' || value === null) throw notAnEvent(spec, value === null ? 'null' : typeof value);
-  if (spec.storesResult) refuseOtherFields(spec, value);
+  if (spec.storesResult) refuseOtherResult(`${spec.className}.${spec.method}()`, spec.eventClass, value);
   return assignFields(construct(spec.eventClass, spec), value);
-}
-
-/** A method's result is meant for its caller, and `save()` returns the whole row. A schema or `toJSON()` chooses the keys itself. */
-function refuseOtherFields({ eventClass, className, method }: EmitsEventSpec, result: object): void {
-  if ('schema' in eventClass || 'toJSON' in eventClass.prototype) return;
-  const isEntity = (): boolean => getMetadataArgsStorage().tables.some(({ target }) => target === result.constructor);
-  const isMapped = extendsMappedType(eventClass);
-  const others = Object.entries(result).flatMap(([key, value]) =>
-    value === undefined || (namesKey(eventClass, key) ?? !(isMapped || isEntity())) ? [] : key,
-  );
-  if (others.length === 0) return;
-  const reason = isMapped
-    ? ' A mapped type such as PickType() shows only the fields that have a decorator of class-validator or class-transformer.'
-    : '';
-  throw new InvalidEventError(
-    `${className}.${method}() returns fields that ${eventClass.name} does not declare: ${others.join(', ')}. Nothing was stored.${reason} Choose the event's fields with a mapping: @EmitsEvent(${eventClass.name}, (result) => ({ … })).`,
-  );
 }
 
 function notAnEvent(spec: EmitsEventSpec, given: string): InvalidEventError {

@@ -35,6 +35,7 @@ import { DAY_MS, wallClockMs } from '../support/timing.js';
 import { traceHeadersAfter } from '../telemetry/inbox-telemetry.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
+import { refuseWholeEntity } from './undeclared-fields.js';
 import { readAsReceived, validateEmitted, validateEvent } from './validate-event.js';
 
 /** Headers, due time and dedupe key for the events of one `emit()`. */
@@ -297,6 +298,7 @@ function contentOf(
   const isDeclared = (key: string): boolean =>
     namesKey(definition.eventClass, key) || declaresKey(definition.schema, key, definition.parsed ? 'output' : 'input');
   refuseExcluded(fieldSourceOf(event), Object(payload.value), isDeclared);
+  refuseWholeEntity(definition.eventClass, fieldSourceOf(event), Object(payload.value));
   return {
     id,
     type: definition.type,

@@ -3,6 +3,7 @@ import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, isWholeBetween, type OptionNames } from '../support/options.js';
 import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson, isObject, isPlainObject } from './json.js';
+import type { OnlyDeclared } from './only-declared.js';
 import { Sensitive } from './sensitive.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
@@ -259,12 +260,12 @@ type EmittedFields<Class, Instance> = Class extends { readonly schema: StandardS
   : EventFields<Instance>;
 
 /**
- * Creates an event from its fields. A missing or misspelled field is a compile error; the validation rules run when the event is emitted.
+ * Creates an event from its fields. A missing or undeclared field is a compile error; the validation rules run when the event is emitted.
  * The class's constructor must need no arguments.
  */
-export function createEvent<E extends object, Schema = never>(
+export function createEvent<E extends object, Schema = never, Given = never>(
   eventClass: (new () => E) & { readonly schema?: Schema },
-  fields: NoInfer<EventFields<E> | SchemaInput<Schema>>,
+  fields: NoInfer<EventFields<E> | SchemaInput<Schema>> & OnlyDeclared<Given, E, Schema>,
 ): E {
   return assignFields(new eventClass(), fields);
 }
