@@ -11,6 +11,7 @@ import {
   Post,
   Req,
   RequestMethod,
+  Res,
   Version,
   type VersioningOptions,
   VersioningType,
@@ -66,14 +67,14 @@ function inheriting(base: ReturnType<typeof ordinary>, options: object) {
 const respondIfAsked = (request: Request, response: Response, next: () => void) =>
   request.headers['x-respond'] ? response.json({ cached: true }) : next();
 
-async function start(options: InboxAppOptions, enable = enableInboxRoutes): Promise<InboxApp> {
+async function startOn(options: InboxAppOptions, enable = enableInboxRoutes): Promise<InboxApp> {
   const app = await startInboxApp({
     rawBody: false,
     bodyParser: false,
     ...options,
     prepare(nest) {
       enable(nest);
-      nest.getHttpAdapter().getInstance().set('trust proxy', true);
+      nest.getHttpAdapter().getInstance().set?.('trust proxy', true);
       nest.use(respondIfAsked);
       options.prepare?.(nest);
     },
@@ -140,7 +141,7 @@ const CASES: [string, InboxAppOptions, Target, Target][] = [
     { path: '/api/hooks/stripe/a?b=c' },
   ],
   [
-    'a route of Express',
+    'a route outside Nest',
     {
       controllers: [inbox({}, 'hooks/:provider')],
       prepare(app) {
@@ -227,8 +228,13 @@ const CASES: [string, InboxAppOptions, Target, Target][] = [
   ],
 ];
 
-describe('enableInboxRoutes() on Express', () => {
-  it.each(CASES)('tells an ordinary route from an inbox route with %s', async (_, options, other, receiver) => {
+describe.each(['express', 'node'] as const)('enableInboxRoutes() on %s', (platform) => {
+  const start: typeof startOn = (options, enable) => startOn({ ...options, platform }, enable);
+
+  // As on Fastify, a mounted router counts as middleware on NodeAdapter.
+  const cases = CASES.filter(([name]) => platform === 'express' || name !== 'a mounted router');
+
+  it.each(cases)('tells an ordinary route from an inbox route with %s', async (_, options, other, receiver) => {
     const app = await start(options);
     const without = await start({ ...options, database: app.database }, () => undefined);
     const expected = await responsesOf(without, other);
@@ -257,7 +263,7 @@ describe('enableInboxRoutes() on Express', () => {
     expect((await app.deliver(large(), { path: '/hooks' })).status).toBeLessThan(300);
   });
 
-  it('serves an inbox route that precedes an ordinary route, behind middleware for its method', async () => {
+  it("follows the router's choice if an inbox route precedes an ordinary route, behind middleware for its method", async () => {
     @Module({})
     class WithMiddleware {
       configure(consumer: MiddlewareConsumer): void {
@@ -267,6 +273,8 @@ describe('enableInboxRoutes() on Express', () => {
     const controllers = [inbox({}, 'hooks/:provider'), ordinary({}, 'hooks/subscriptions')];
     const app = await start({ controllers, imports: [WithMiddleware] });
     expect((await app.deliver(large(), LITERAL)).status).toBe(201);
+    // NodeAdapter prefers the more specific route.
+    expect((await app.counts()).records).toBe(platform === 'express' ? 1 : 0);
   });
 
   it('serves an inbox route whose version is chosen by later middleware', async () => {
@@ -294,6 +302,26 @@ describe('enableInboxRoutes() on Express', () => {
     }
     const app = await start({ controllers: [PassOn, inbox({}, 'events')] });
     expect((await app.deliver(large())).status).toBe(201);
+  });
+
+  it('serves an inbox route behind a route with the same path that responds to handshakes', async () => {
+    @Controller()
+    class Handshake {
+      @Post('events')
+      greet(@Req() request: Request, @Res() response: Response, @Next() next: () => void): void {
+        if (request.headers['x-handshake']) response.json({});
+        else next();
+      }
+    }
+    const app = await start({ controllers: [Handshake, inbox({}, 'events')] });
+    expect((await app.post('/events', '{}', { ...JSON_TYPE, 'x-handshake': 'yes' })).status).toBeLessThan(300);
+    expect((await app.deliver(large())).status).toBe(201);
+    expect((await app.counts()).records).toBe(1);
+  });
+
+  it('leaves a parameter that cannot be decoded to the router', async () => {
+    const app = await start({ controllers: [inbox({}, 'hooks/:provider')] });
+    expect((await app.deliver(orderPlaced(), { path: '/hooks/%FF' })).status).toBe(400);
   });
 
   it('keeps the raw body if middleware changes the version to that of an inbox route', async () => {

@@ -24,6 +24,7 @@ import {
   signature,
   startInboxApp,
 } from '../core/inbox/inbox-app.js';
+import { captureLog } from '../support/capture-log.js';
 import { AlwaysOkFilter, GLOBAL_JWT, Public, STRICT_VALIDATION, skipHandlers, wrapResponses } from './enhancers.js';
 
 @Controller()
@@ -63,6 +64,35 @@ function padded(bytes: number) {
   const message = orderPlaced();
   return { ...message, data: { ...(message.data as object), padding: 'x'.repeat(bytes) } };
 }
+
+describe('on an unknown HTTP adapter', () => {
+  @Controller()
+  class Limited {
+    @Inbox('shipping', { maxBodyBytes: 300_000 })
+    @Post('events')
+    record(): string {
+      return 'recorded';
+    }
+  }
+
+  it('the advice names the size limit, and not enableInboxRoutes()', async () => {
+    let warnings: string[] = [];
+    const app = await startInboxApp({
+      controllers: [Limited],
+      inbox: { maxBodyBytes: 200_000 },
+      rawBody: false,
+      prepare(nest) {
+        nest.getHttpAdapter().getType = () => 'other';
+        expect(() => enableInboxRoutes(nest)).toThrow(/not "other".*up to 200000 bytes.*request.rawBody/);
+        warnings = captureLog('warn');
+      },
+    });
+    onTestFinished(() => app.close());
+    const advice = expect.stringMatching(/^(?!.*enableInboxRoutes).*up to 300000 bytes.*request.rawBody/);
+    expect(warnings).toEqual([advice]);
+    expect(await app.deliver(orderPlaced())).toMatchObject({ status: 503, json: { message: advice } });
+  });
+});
 
 describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
   async function start(options: Partial<InboxAppOptions>) {

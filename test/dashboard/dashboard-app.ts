@@ -2,6 +2,7 @@ import type { AddressInfo } from 'node:net';
 import type { INestApplication, ModuleMetadata, Type } from '@nestjs/common';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
+import { NodeAdapter } from '@nestjs/platform-node';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { OutboxDispatcher, OutboxModule, type OutboxRootOptions, OutboxService } from 'nestjs-transactional-outbox';
@@ -10,8 +11,10 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { Order, OrderNoted, OrderStep, SkippableStep } from '../support/outbox-app.js';
 
-export type Platform = 'express' | 'fastify';
-export const PLATFORMS: readonly Platform[] = ['express', 'fastify'];
+const ADAPTERS = { express: ExpressAdapter, fastify: FastifyAdapter, node: NodeAdapter };
+
+export type Platform = keyof typeof ADAPTERS;
+export const PLATFORMS: readonly Platform[] = ['express', 'fastify', 'node'];
 
 export interface DashboardApp {
   readonly app: INestApplication;
@@ -90,10 +93,7 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
     ],
     providers: options.providers ?? [],
   }).compile();
-  const app = module.createNestApplication(
-    options.platform === 'fastify' ? new FastifyAdapter() : new ExpressAdapter(),
-    { logger: false },
-  );
+  const app = module.createNestApplication(new ADAPTERS[options.platform ?? 'express'](), { logger: false });
   options.prepare?.(app);
   await app.listen(0, '127.0.0.1');
   const { port } = app.getHttpServer().address() as AddressInfo; // it listens on TCP

@@ -2,6 +2,7 @@ import type { AddressInfo } from 'node:net';
 import type { INestApplication, ModuleMetadata } from '@nestjs/common';
 import { ExpressAdapter, type NestExpressApplication } from '@nestjs/platform-express';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { NodeAdapter } from '@nestjs/platform-node';
 import { Test } from '@nestjs/testing';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import { IsInt, IsUUID, Min } from 'class-validator';
@@ -15,8 +16,8 @@ import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../suppo
 export const SECRET = 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw';
 export const OTHER_SECRET = 'whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA';
 
-export type Platform = 'express' | 'fastify';
-export const PLATFORMS: readonly Platform[] = ['express', 'fastify'];
+export type Platform = 'express' | 'fastify' | 'node';
+export const PLATFORMS: readonly Platform[] = ['express', 'fastify', 'node'];
 
 @OutboxEvent('order.placed', { aggregate: 'order' })
 export class OrderPlaced {
@@ -183,7 +184,8 @@ function createApplication(
     if (bodyParser) app.useBodyParser('application/cloudevents+json', { bodyLimit: 2_097_152 });
     return app;
   }
-  const app = module.createNestApplication<NestExpressApplication>(new ExpressAdapter(), { rawBody, logger: false });
+  const adapter = platform === 'node' ? new NodeAdapter({ trustProxy: true }) : new ExpressAdapter();
+  const app = module.createNestApplication<NestExpressApplication>(adapter, { rawBody, logger: false });
   if (bodyParser) app.useBodyParser('json', { type: ['application/json', 'application/*+json'], limit: '2mb' });
   return app;
 }

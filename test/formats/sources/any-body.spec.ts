@@ -123,9 +123,9 @@ describe.each(PLATFORMS)('a source on %s', (platform) => {
     expect(await receiver.post('/text', body, { 'content-type': type })).toBe('duplicate');
   });
 
-  it('does not change what @Body() receives for a form: an object on Express, a Buffer on Fastify', async () => {
+  it('does not change what @Body() receives for a form: a Buffer on Fastify, and otherwise an object', async () => {
     await receiver.post('/text', 'a[b]=1', { 'content-type': FORM });
-    expect(receiver.bodies).toEqual([platform === 'express' ? { a: { b: '1' } } : Buffer.from('a[b]=1')]);
+    expect(receiver.bodies).toEqual([platform === 'fastify' ? Buffer.from('a[b]=1') : { a: { b: '1' } }]);
   });
 });
 

@@ -3,6 +3,7 @@ import { type ArgumentsHost, type MiddlewareConsumer, Module } from '@nestjs/com
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { NodeAdapter, NodeRouter } from '@nestjs/platform-node';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import express from 'express';
 import { enableInboxRoutes, InboxModule } from 'nestjs-transactional-outbox';
@@ -22,7 +23,7 @@ type Middleware = (request: unknown, response: ServerResponse) => void;
 
 interface Setup {
   readonly middleware?: Middleware;
-  readonly adapter?: FastifyAdapter | ExpressAdapter;
+  readonly adapter?: FastifyAdapter | ExpressAdapter | NodeAdapter;
   readonly prepare?: (app: NestFastifyApplication) => void;
 }
 
@@ -88,8 +89,12 @@ describe('in a Fastify application from NestFactory', () => {
   });
 });
 
-describe('on Express, middleware that is added before enableInboxRoutes()', () => {
-  const startWith = (prepare: Setup['prepare']) => start({ adapter: new ExpressAdapter(), prepare });
+describe.each([
+  ['Express', ExpressAdapter, () => express.Router()],
+  ['NodeAdapter', NodeAdapter, () => new NodeRouter(() => undefined)],
+] as const)('on %s, middleware that is added before enableInboxRoutes()', (_, Adapter, createRouter) => {
+  const startWith = (prepare: Setup['prepare']) => start({ adapter: new Adapter(), prepare });
+  const failingRouter = () => Object(createRouter()).use(fail, hiding);
 
   function stripPrefix(request: { url: string }, _: unknown, next: () => void): void {
     request.url = request.url.replace('/api', '');
@@ -122,8 +127,8 @@ describe('on Express, middleware that is added before enableInboxRoutes()', () =
     ['at every path', (app) => app.use(fail).use(hiding)],
     ['at the path where it is mounted', (app) => app.use(fail).use('/events', hiding)],
     ['behind another error handler', (app) => app.use(passing).use(fail).use(hiding)],
-    ['in a router', (app) => app.use(express.Router().use(fail, hiding))],
-    ['in a router with a path', (app) => app.use('/events', express.Router().use(fail, hiding))],
+    ['in a router', (app) => app.use(failingRouter())],
+    ['in a router with a path', (app) => app.use('/events', failingRouter())],
     ['in a route', (app) => Object(app.getHttpAdapter().getInstance()).post('/events', fail, hiding)],
   ])('fails, and an equally early error handler %s cannot acknowledge the event', async (_, prepare) => {
     const request = await startWith(prepare);
@@ -131,7 +136,7 @@ describe('on Express, middleware that is added before enableInboxRoutes()', () =
   });
 
   it("keeps an early error handler's status at other paths and methods", async () => {
-    const request = await startWith((app) => app.use('/v2', express.Router().use(fail, hiding)).use(fail, hiding));
+    const request = await startWith((app) => app.use('/v2', failingRouter()).use(fail, hiding));
     expect([await request('/handshake'), await request('/v2/events'), await request('/events', 'GET')]).toEqual([
       200, 200, 200,
     ]);

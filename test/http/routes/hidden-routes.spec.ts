@@ -148,6 +148,31 @@ describe('an inbox route behind another route on Express', () => {
   });
 });
 
+describe('an inbox route behind another route on NodeAdapter', () => {
+  it.each<[string, Program]>([
+    ['a route for all methods', { controllers: [handler('Fallback', [All('stripe')]), refunded()] }],
+    ['a route for all hosts', { controllers: [paid(), refunded(undefined, Controller({ host: 'eu.example.com' }))] }],
+    ['another name of a parameter', { controllers: [paid([Post(':provider')]), refunded([Post(':name')])] }],
+  ])('is refused: %s', async (_, program) => {
+    await expect(start({ ...program, platform: 'node' })).rejects.toThrow('will not get "charge.refunded"');
+  });
+
+  it.each<[string, Program]>([
+    ['the other has a parameter', { controllers: [paid([Post(':provider')]), refunded()] }],
+    ['the other has a wildcard', { controllers: [handler('Fallback', [All('*path')]), refunded()] }],
+    ['the other has another host', { controllers: [paid(undefined, Controller({ host: 'eu.test' })), refunded()] }],
+    ['the other differs in case', { controllers: [paid([Post('Stripe')]), refunded()] }],
+    [
+      'the other has one of its methods',
+      { controllers: [handler('Page', [Get('stripe')]), refunded([All('stripe')])] },
+    ],
+  ])('gets its events and no error if %s', async (_, program) => {
+    const app = await start({ ...program, platform: 'node' });
+    await app.send('/stripe', 'charge.refunded');
+    expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
+  });
+});
+
 describe.each(PLATFORMS)('one method for each event type on %s', (platform) => {
   const taking = (name: string, ...classes: Parameters<typeof InboxEvent>) =>
     handler(name, [Post('events'), Inbox('shipping')], { parameters: [InboxEvent(...classes)] });

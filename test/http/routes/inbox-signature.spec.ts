@@ -194,14 +194,14 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
     expect(answer.status).toBe(201);
   });
 
-  it('is verified against the decompressed body on Express, while Fastify rejects a compressed body', async () => {
+  it('is verified against the decompressed body on Express and NodeAdapter, while Fastify rejects a compressed body', async () => {
     const body = structured(message);
     const headers = { ...signature('message-1', body), 'content-encoding': 'gzip' };
     const answer = await post(gzipSync(body), headers);
 
     // Express unpacks by itself. Fastify does not: there the bytes are no JSON, whatever was signed.
-    expect(answer.status).toBe(platform === 'express' ? 201 : 400);
-    expect((await app.counts()).records).toBe(platform === 'express' ? 1 : 0);
+    expect(answer.status).toBe(platform === 'fastify' ? 400 : 201);
+    expect((await app.counts()).records).toBe(platform === 'fastify' ? 0 : 1);
   });
 
   it('is rejected if its header is sent twice', async () => {
@@ -264,7 +264,9 @@ describe.each(PLATFORMS)('the signature settings of the inbox, on %s', (platform
     expect(answer.headers.get('retry-after')).toBe('5');
     expect(answer.json?.message).toContain('rawBody: true');
     expect(answer.json?.message).toContain(
-      platform === 'express' ? "useBodyParser('json'" : "useBodyParser('application/cloudevents+json'",
+      platform === 'fastify'
+        ? "useBodyParser('application/cloudevents+json', { bodyLimit: 2097152 })"
+        : "useBodyParser('json', { type: ['application/json', 'application/*+json'], limit: 2097152 })",
     );
     expect((await app.counts()).records).toBe(0);
   });

@@ -88,7 +88,9 @@ export class Application {
         await this.writeSource(name, text);
     }
     await this.copySource('app.module.ts');
-    if ('@nestjs/platform-fastify' in this.definition.dependencies) await this.copySource('main-fastify.ts');
+    for (const platform of ['fastify', 'node']) {
+      if (`@nestjs/platform-${platform}` in this.definition.dependencies) await this.copySource(`main-${platform}.ts`);
+    }
   }
 
   async versionOf(name) {

@@ -121,7 +121,7 @@ async function tryOut(row) {
       application.test({ ...env, DATABASE_URL: await servers.createDatabase(row.postgres) }),
     );
     const output = await once(`${row.builder} ${row.application}`, () => application.build(row.builder, env));
-    const program = join(output, row.platform === 'fastify' ? 'main-fastify.js' : 'main.js');
+    const program = join(output, row.platform === 'express' ? 'main.js' : `main-${row.platform}.js`);
     const found = {
       ...(await placeOrder(node, program, await servers.createDatabase(row.postgres), application.definition)),
       node: (await run(node, ['--print', 'process.versions.node'], {})).trim(),

@@ -38,7 +38,11 @@ const complete = (major) => ({
  * the Jest tests in template/test.
  */
 export const applications = {
-  'nest-12': { cli: '12', type: 'esm', dependencies: { ...minimal('12'), ...nest('12', 'platform-fastify') } },
+  'nest-12': {
+    cli: '12',
+    type: 'esm',
+    dependencies: { ...minimal('12'), ...nest('12', 'platform-fastify', 'platform-node') },
+  },
   'nest-12-commonjs': { cli: '12', type: 'cjs', hasEveryClient: true, dependencies: complete('12') },
   'nest-11': {
     cli: '11',
@@ -85,6 +89,7 @@ export const rows = [
     row(name, name),
     row(`${name}-fastify`, name, { platform: 'fastify' }),
   ]),
+  row('nest-12-node-adapter', 'nest-12', { platform: 'node' }),
   // Jest can require Nest 12 itself only on Node 24.9 or later.
   row('nest-12-commonjs', 'nest-12-commonjs', { node: '24' }),
   row('nest-11.0', 'nest-11.0'),

@@ -18,8 +18,8 @@ import { PageFiles } from './page-files.js';
 import { ReplayRun } from './replay-run.js';
 
 /**
- * Serves the operations dashboard from the application, on Express or Fastify. It requires an OutboxModule, and shows
- * the inbox if there is one. The page makes no external requests.
+ * Serves the operations dashboard from the application, on Express, Fastify or NodeAdapter. It requires an OutboxModule,
+ * and shows the inbox if there is one. The page makes no external requests.
  */
 @Module({})
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest knows a module by its class.

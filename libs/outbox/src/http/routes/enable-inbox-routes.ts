@@ -7,6 +7,7 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { wrapMethod } from '../../core/support/wrap-method.js';
 import { expressRoutes } from './express-routes.js';
 import { fastifyRoutes } from './fastify-routes.js';
+import { adviseRawBody, isSupportedPlatform } from './platforms.js';
 
 /** Token under which each inbox provides its `maxBodyBytes`. */
 export const MAX_BODY_BYTES = Symbol('InboxModule:max-body-bytes');
@@ -14,8 +15,8 @@ export const MAX_BODY_BYTES = Symbol('InboxModule:max-body-bytes');
 const ENABLED = new WeakSet<object>();
 
 /**
- * Gives the HTTP routes of the inbox their own body parser, on Express or Fastify. It keeps and decompresses a body of
- * any content type, up to `maxBodyBytes`. Other routes keep their parsers and limits.
+ * Gives the HTTP routes of the inbox their own body parser, on Express, Fastify or NodeAdapter. It keeps and
+ * decompresses a body of any content type, up to `maxBodyBytes`. Other routes keep their parsers and limits.
  *
  * @throws ConfigurationError after `app.init()` or `app.listen()`, and on other platforms.
  */
@@ -25,17 +26,17 @@ export function enableInboxRoutes(app: INestApplication): void {
       'enableInboxRoutes() was called after the routes were registered. Call it before app.listen() and app.init().',
     );
   }
-  const adapter = app.getHttpAdapter() as AbstractHttpAdapter; // the base class of both platforms
+  const adapter = app.getHttpAdapter() as AbstractHttpAdapter; // the base class of all adapters
   const platform = adapter.getType();
-  if (platform !== 'express' && platform !== 'fastify') {
+  const moduleLimit = largestLimit(app);
+  if (!isSupportedPlatform(platform)) {
     throw new ConfigurationError(
-      `enableInboxRoutes() supports Express and Fastify, not "${platform}". Provide the body as a Buffer in request.rawBody instead.`,
+      `enableInboxRoutes() supports Express, Fastify and NodeAdapter, not "${platform}". Remove the call. ${adviseRawBody(moduleLimit)}`,
     );
   }
   if (hasInboxParser(adapter)) return;
   ENABLED.add(adapter.getInstance());
-  const addRoute = platform === 'express' ? expressRoutes(adapter, app) : fastifyRoutes(adapter);
-  const moduleLimit = largestLimit(app);
+  const addRoute = platform === 'fastify' ? fastifyRoutes(adapter) : expressRoutes(adapter, app);
   const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.keys()]);
   // Nest calls these adapter methods with the full path (prefix and version) and a handler with the route's metadata.
   for (const method of ['post', 'put', 'patch', 'all'] as const) {

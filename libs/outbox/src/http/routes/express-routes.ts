@@ -6,10 +6,12 @@ import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { declaredName } from '../../core/support/class-name.js';
 import { decodeText, FORM, isJson, mediaTypeOf } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
+import { ExpressPredictor } from './express-predictor.js';
 import { decompress, reportLargeBody } from './inbound-request.js';
 import { parseOnFirstRead } from './lazy-body.js';
+import { NodePredictor } from './node-predictor.js';
 import { RouteFilters } from './route-filters.js';
-import { type Endpoint, type Layer, type RoutedRequest, RoutePredictor } from './route-predictor.js';
+import type { Endpoint, Layer, RoutedRequest, RoutePredictor } from './route-predictor.js';
 
 type Method = 'post' | 'put' | 'patch' | 'all';
 
@@ -25,26 +27,23 @@ export interface NewRoute {
 /** Calls `register`, which adds the route, and returns its result. */
 export type AddRoute = (register: () => unknown, route: NewRoute) => unknown;
 
-interface Router {
-  readonly stack: Layer[];
-}
-
 interface Express extends Record<Method, (path: unknown, middleware: RouteMiddleware) => void> {
   use(middleware: RouteMiddleware | ErrorMiddleware): void;
-  /** The router in Express 4, where reading `router` throws. */
-  readonly _router?: Router;
-  readonly router: Router;
 }
 
 const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
 
-/** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
+/**
+ * Returns a function that registers a route on Express or on NodeAdapter, which has the same middleware. The parser of inbox
+ * routes is put ahead of the application's parsers.
+ */
 export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplication): AddRoute {
   const express = adapter.getInstance<Express>();
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
-  const { stack } = express._router ?? express.router;
+  const Predictor = adapter.getType() === 'node' ? NodePredictor : ExpressPredictor;
+  const predictor: RoutePredictor = new Predictor(adapter.getInstance(), new RouteFilters(app, adapter));
+  const { stack } = predictor;
   const marker = stack.at(-1) as Layer; // added above
-  const predictor = new RoutePredictor(stack, new RouteFilters(app, adapter));
   const bodies = new InboxBodies(adapter, predictor);
   let hasInboxRoute = false;
 
@@ -63,10 +62,12 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
       hasInboxRoute = true;
       express.use(((request, response, next) =>
         bodies.readIfExpected(request, response, next)) satisfies RouteMiddleware);
-      moveLastBefore(stack, (layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)));
+      const nameOf = (layer: Layer): string => declaredName(layer.name ?? predictor.handleOf(layer)?.name ?? '');
+      moveLastBefore(stack, (layer) => layer === marker || PARSER_NAME.test(nameOf(layer)));
       // An error of earlier middleware skips that layer on its way to an error handler or the global filters.
       const atRoot = errorLayer(({ path }) => path);
       precedeErrorHandlers(
+        predictor,
         stack,
         atRoot,
         errorLayer(({ baseUrl, path }) => baseUrl + path),
@@ -92,12 +93,13 @@ function moveLastBefore(stack: Layer[], isPlace: (layer: Layer) => boolean): voi
 }
 
 /** Puts `layer` before each error handler of a router or a route, and `inRouters` before those of its mounted routers. */
-function precedeErrorHandlers(layers: Layer[], layer: Layer, inRouters: Layer): void {
+function precedeErrorHandlers(predictor: RoutePredictor, layers: Layer[], layer: Layer, inRouters: Layer): void {
   for (const one of [...layers]) {
-    // Express recognizes an error handler by its four parameters.
-    if (one.handle.length === 4) layers.splice(layers.indexOf(one), 0, layer);
-    precedeErrorHandlers(one.route?.stack ?? [], layer, inRouters);
-    precedeErrorHandlers(one.handle.stack ?? [], inRouters, inRouters);
+    const handle = predictor.handleOf(one);
+    // A router recognizes an error handler by its four parameters.
+    if (handle?.length === 4) layers.splice(layers.indexOf(one), 0, layer);
+    precedeErrorHandlers(predictor, one.route?.stack ?? [], layer, inRouters);
+    precedeErrorHandlers(predictor, handle?.stack ?? [], inRouters, inRouters);
   }
 }
 
@@ -237,7 +239,7 @@ function parseJson(bytes: Buffer, contentType: string): unknown {
   return json === undefined ? bytes : json;
 }
 
-/** Obtains a parser of the application's own Express version without installing it globally. */
+/** Obtains a parser of the application's own adapter without installing it globally. */
 function expressParser(adapter: AbstractHttpAdapter, type: 'raw' | 'urlencoded', options: object): Middleware {
   const parsers: Middleware[] = [];
   const collector = Object.create(adapter, { use: { value: (parser: Middleware) => parsers.push(parser) } });

@@ -41,7 +41,7 @@ const WILDCARD = /^(\*\w*|\{\*\w+\}|\(\.\*\))$/;
 
 /**
  * Finds the inbox routes whose requests all go to other controller methods. Express takes the first route that matches, and
- * Fastify the most specific one.
+ * Fastify the most specific one. NodeAdapter takes the first of the routes with the most specific path.
  *
  * @returns the methods that hide an inbox route, but have the means to pass its requests on.
  * @throws ConfigurationError if such a method has no such means.
@@ -55,10 +55,12 @@ export function refuseHiddenRoutes(routes: readonly HandlerMethod[], application
     .map((one) => (isCaseSensitive ? one : { ...one, path: one.path.toLowerCase() }));
   // Nest 12 can register specific routes first. Then only an equal route is certain to hide another.
   const isSorted = !isExpress || application.config.getRouteResolutionStrategy?.() === 'specificity';
+  const isTriedFirst = (earlier: Address, address: Address): boolean =>
+    httpAdapter.getType() === 'node' ? coversPath(address, earlier) : !isSorted || covers(address, earlier);
   const rivalOf = (address: Address): Address | undefined =>
     addresses
       .slice(0, addresses.indexOf(address))
-      .find((earlier) => covers(earlier, address) && (!isSorted || covers(address, earlier)));
+      .find((earlier) => covers(earlier, address) && isTriedFirst(earlier, address));
 
   const doubtful = new Set<object>();
   for (const method of routes) {
@@ -139,8 +141,12 @@ function covers(one: Address, other: Address): boolean {
     (one.verb === other.verb || one.verb === RequestMethod.ALL) &&
     (one.host === undefined || one.host === other.host) &&
     (one.version === undefined || one.version === other.version) &&
-    coversSegments(one.path.split('/'), other.path.split('/'))
+    coversPath(one, other)
   );
+}
+
+function coversPath(one: Address, other: Address): boolean {
+  return coversSegments(one.path.split('/'), other.path.split('/'));
 }
 
 function coversSegments([first, ...rest]: readonly string[], [other, ...others]: readonly string[]): boolean {

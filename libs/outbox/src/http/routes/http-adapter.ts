@@ -43,6 +43,7 @@ import {
 import { applyBehindMiddleware } from './behind-middleware.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { headerOf, type InboundRequest, type ReadSettings, readRequest } from './inbound-request.js';
+import { adviseRawBody, isSupportedPlatform } from './platforms.js';
 import { RouteResponse } from './route-response.js';
 
 export class HttpAdapter extends RequestReceiver implements CanActivate {
@@ -141,8 +142,11 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
   private warnAboutLimit({ maxBodyBytes, where }: GuardedHandler): void {
     const { httpAdapter } = this.host;
     if (maxBodyBytes === undefined || !httpAdapter || hasInboxParser(httpAdapter)) return;
+    const advice = isSupportedPlatform(httpAdapter.getType())
+      ? 'Call enableInboxRoutes(app) before the application listens.'
+      : adviseRawBody(maxBodyBytes);
     new Logger('Inbox').warn(
-      `${where} has "maxBodyBytes", but the limit of the application's body parser applies first. Call enableInboxRoutes(app) before the application listens.`,
+      `${where} has "maxBodyBytes", but the limit of the application's body parser applies first. ${advice}`,
     );
   }
 

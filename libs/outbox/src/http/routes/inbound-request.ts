@@ -21,8 +21,9 @@ import {
 import { type ReceivedMessage, readCloudEvent } from '../../formats/read-cloud-event.js';
 import { readWithSource } from '../../formats/read-with-source.js';
 import type { WebhookVerifier } from '../../formats/webhook-verifier.js';
+import { adviseRawBody, isSupportedPlatform } from './platforms.js';
 
-/** The members of Express and Fastify requests that the inbox uses. */
+/** The members of an adapter's request that the inbox uses. */
 export interface InboundRequest {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   /** The value of `@Body()`. */
@@ -79,7 +80,7 @@ function requireRawBody(
     );
   }
   if (!Buffer.isBuffer(rawBody)) {
-    throw new InboxOutageError(howToKeepRawBody(platform, mediaType), limits.retryAfterSeconds);
+    throw new InboxOutageError(howToKeepRawBody(platform, mediaType, limits.maxBodyBytes), limits.retryAfterSeconds);
   }
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
@@ -93,17 +94,24 @@ function hasNoBody({ headers, rawBody }: InboundRequest): boolean {
   return announced === undefined || announced === '0';
 }
 
-function howToKeepRawBody(platform: string, mediaType: string): string {
-  return `this application does not keep the raw body of ${mediaType || 'untyped'} requests, which is required to verify them. Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true }${parserFor(platform, mediaType)}; see "The raw body" in the guide "Consuming".`;
+function howToKeepRawBody(platform: string, mediaType: string, limit: number): string {
+  const advice = isSupportedPlatform(platform)
+    ? `Call enableInboxRoutes(app) before app.listen(). Alternatively, create it with { rawBody: true } and ${parserFor(platform, mediaType, limit)}; see "The raw body" in the guide "Consuming".`
+    : adviseRawBody(limit);
+  return `this application does not keep the raw body of ${mediaType || 'untyped'} requests, which is required to verify them. ${advice}`;
 }
 
-function parserFor(platform: string, mediaType: string): string {
+/** Names the limit, because a parser's default is lower, and senders do not retry a body that is refused as too large. */
+function parserFor(platform: string, mediaType: string, limit: number): string {
   if (platform !== 'fastify') {
-    if (!isJson(mediaType)) return ` and call app.useBodyParser('raw', { type: () => true }) before it listens`;
-    return ` and call app.useBodyParser('json', { type: ['application/json', 'application/*+json'] }) before it listens`;
+    return isJson(mediaType)
+      ? `call app.useBodyParser('json', { type: ['application/json', 'application/*+json'], limit: ${limit} }) before it listens`
+      : `call app.useBodyParser('raw', { type: () => true, limit: ${limit} }) before it listens`;
   }
   // Nest has its own parser for application/json, which must not be replaced by one that leaves the body unparsed.
-  return mediaType === 'application/json' ? '' : ` and call app.useBodyParser('${mediaType}') before it listens`;
+  return mediaType === 'application/json'
+    ? `new FastifyAdapter({ bodyLimit: ${limit} })`
+    : `call app.useBodyParser('${mediaType}', { bodyLimit: ${limit} }) before it listens`;
 }
 
 type Decompressor = (bytes: Buffer, options: { maxOutputLength: number }, done: zlib.CompressCallback) => void;
@@ -147,7 +155,7 @@ export function reportLargeBody(error: unknown, url: string | undefined, limit: 
 const ID_HEADERS = ['ce-id', 'webhook-id', 'svix-id', 'x-github-delivery'];
 
 export interface ReadSettings {
-  /** `express` or `fastify`. */
+  /** The type of the HTTP adapter. */
   readonly platform: string;
   readonly verifier: WebhookVerifier;
   readonly limits: RawBodyLimits;

@@ -34,7 +34,7 @@ export function warnAboutBodyParser({ httpAdapter }: HttpAdapterHost): void {
   const instance: unknown = httpAdapter?.getInstance();
   if (!isParserRegistry(instance) || hasInboxParser(httpAdapter) || instance.hasContentTypeParser(STRUCTURED)) return;
   new Logger('Inbox').warn(
-    `Fastify has no parser for ${STRUCTURED} and will reject such events with 415. Call enableInboxRoutes(app) or app.useBodyParser('${STRUCTURED}') before the application listens.`,
+    `Fastify has no parser for ${STRUCTURED} and will reject such events with 415. Call enableInboxRoutes(app), or app.useBodyParser('${STRUCTURED}', { bodyLimit }) with the inbox's "maxBodyBytes", before the application listens.`,
   );
 }
 
