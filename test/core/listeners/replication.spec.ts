@@ -1,47 +1,203 @@
 import { randomUUID } from 'node:crypto';
-import { Injectable } from '@nestjs/common';
-import { InboxModule, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { Controller, type INestApplication, Injectable, Post, UseGuards } from '@nestjs/common';
+import { ClientProxyFactory, EventPattern, Transport } from '@nestjs/microservices';
+import { Test } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { findFreePort } from 'embedded-postgres-server';
+import {
+  afterCommit,
+  enableInboxRoutes,
+  Inbox,
+  InboxModule,
+  InboxService,
+  OnOutboxEvent,
+  OutboxDispatcher,
+  OutboxModule,
+  outsideTransaction,
+} from 'nestjs-transactional-outbox';
+import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { DataSource } from 'typeorm';
-import { expect, it, onTestFinished } from 'vitest';
-import { createMigratedDatabase } from '../../support/database.js';
-import { Order, OrderNoted, startOutboxApp } from '../../support/outbox-app.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { publish } from '../../brokers/settlement/consumer.js';
+import { gate } from '../../support/gate.js';
+import { Order, OrderNoted, OrdersService } from '../../support/outbox-app.js';
+import { type ReplicatedServer, startReplicatedServer } from '../../support/standby.js';
+import { cloudEventHeaders, orderPlaced, SECRET, signature, structured } from '../inbox/inbox-app.js';
 import { listening } from './batch-app.js';
 
+/** What each handler does, by its name. */
+let work: (name: string) => Promise<unknown>;
+
 @Injectable()
-class Mail {
-  readonly found: Record<string, boolean> = {};
+class Listeners {
+  @OnOutboxEvent('with-transaction', OrderNoted)
+  async withTransaction(): Promise<void> {
+    await work('with-transaction');
+  }
 
-  constructor(private readonly dataSource: DataSource) {}
+  @OnOutboxEvent('without-transaction', OrderNoted, { transaction: false, concurrency: 2 })
+  async withoutTransaction(): Promise<void> {
+    await work('without-transaction');
+  }
 
-  @OnOutboxEvent('mail', OrderNoted, { transaction: false })
-  async send({ orderId: id }: OrderNoted): Promise<void> {
-    this.found.plain = await this.dataSource.manager.existsBy(Order, { id });
-    this.found.inTransaction = await this.dataSource.transaction((manager) => manager.existsBy(Order, { id }));
+  @OnOutboxEvent('batch', OrderNoted, { batch: {} })
+  async batch(): Promise<void> {
+    await work('batch');
+  }
+
+  @OnOutboxEvent('guarded', OrderNoted)
+  @UseGuards({ canActivate: () => work('guard').then(() => true) })
+  guarded(): string {
+    return 'done';
   }
 }
 
-it.each([
-  ['slave', { plain: false, inTransaction: true }],
-  ['master', { plain: true, inTransaction: true }],
-] as const)(
-  'with a lagging replica and defaultMode %s, the visibility of a new row to a listener is %j',
-  async (defaultMode, found) => {
-    const [primary, replica] = [await createMigratedDatabase(), await createMigratedDatabase()];
-    for (const database of [primary, replica]) {
-      onTestFinished(() => database.drop());
-      await database.query('create table orders (id uuid primary key, "amountCents" int)');
+@Controller()
+class Receiver {
+  @Inbox('route')
+  @Post('events')
+  async route(): Promise<void> {
+    await work('route');
+  }
+
+  @Inbox('background-route', { background: { transaction: false, ordered: false } })
+  @Post('background')
+  async background(): Promise<void> {
+    await work('background-route');
+  }
+
+  @Inbox('broker')
+  @EventPattern('order.placed')
+  async broker(): Promise<void> {
+    await work('broker');
+  }
+}
+
+describe("with TypeORM's replication and a standby that lags", () => {
+  let server: ReplicatedServer;
+  let app: INestApplication;
+  let dataSource: DataSource;
+  let port: number;
+  let id: string;
+
+  beforeAll(async () => {
+    server = await startReplicatedServer();
+    port = await findFreePort();
+    const replication = { master: { url: server.primaryUrl }, slaves: [{ url: server.standbyUrl }] };
+    const module = await Test.createTestingModule({
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', replication, entities: [Order], synchronize: true }),
+        TypeOrmModule.forFeature([Order]),
+        OutboxModule.forRoot({ ...listening(), migrate: 'auto' }),
+        InboxModule.forRoot({ secret: SECRET, migrate: 'auto' }),
+      ],
+      controllers: [Receiver],
+      providers: [OrdersService, Listeners],
+    }).compile();
+    app = module.createNestApplication({ logger: false });
+    enableInboxRoutes(app);
+    app.connectMicroservice({ transport: Transport.TCP, options: { host: '127.0.0.1', port } });
+    await app.listen(0, '127.0.0.1');
+    await app.startAllMicroservices();
+    dataSource = app.get(DataSource);
+    await server.catchUp();
+    await server.pauseReplay();
+  });
+  afterAll(async () => {
+    await app?.close();
+    await server.stop();
+  });
+  beforeEach(async () => {
+    ({ id } = await place());
+  });
+
+  const place = (): Promise<Order> => app.get(OrdersService).place({ id: randomUUID(), amountCents: 1 });
+  const drain = (): Promise<unknown> => app.get(OutboxDispatcher).drain();
+  const findsOrder = (): Promise<boolean> => dataSource.getRepository(Order).existsBy({ id });
+
+  async function post(path: string): Promise<void> {
+    const message = orderPlaced();
+    const body = structured(message);
+    const headers = { ...cloudEventHeaders(message), ...signature(message.id, body) };
+    expect((await fetch(`${await app.getUrl()}/${path}`, { method: 'POST', headers, body })).ok).toBe(true);
+  }
+
+  it('every kind of handler finds a new row, also outside its transaction and after its commit', async () => {
+    const found: Record<string, boolean[]> = {};
+    work = async (name) => {
+      const inside = [await findsOrder(), await outsideTransaction(findsOrder)];
+      await afterCommit(async () => {
+        found[name] = [...inside, await findsOrder()];
+      });
+    };
+    const client = ClientProxyFactory.create({ transport: Transport.TCP, options: { host: '127.0.0.1', port } });
+    onTestFinished(() => client.close());
+
+    await post('events');
+    await post('background');
+    await publish({ transport: new ClientProxyTransport({ client, method: 'emit' }) });
+    const event = { id: randomUUID(), type: 'order.placed', payload: {} };
+    await app.get(InboxService).process({ consumer: 'own', event }, () => work('process()'));
+    await drain();
+
+    const listeners = ['with-transaction', 'without-transaction', 'batch', 'guard'];
+    const names = [...listeners, 'route', 'background-route', 'broker', 'process()'];
+    await expect.poll(() => Object.keys(found)).toHaveLength(names.length);
+    expect(found).toEqual(Object.fromEntries(names.map((name) => [name, [true, true, true]])));
+  });
+
+  it('other code reads from the standby while a handler runs, and so does work that outlives its handler', async () => {
+    const [started, mayEnd, drained] = [gate(), gate(), gate()];
+    let late: Promise<boolean> | undefined;
+    work = async (name) => {
+      if (name !== 'without-transaction') return;
+      late = drained.opened.then(findsOrder);
+      started.open();
+      await mayEnd.opened;
+    };
+    const draining = drain();
+    await started.opened;
+    const beside = await findsOrder();
+    mayEnd.open();
+    await draining;
+    drained.open();
+    expect({ beside, late: await late }).toEqual({ beside: false, late: false });
+  });
+
+  it("a handler reads from the standby with createQueryRunner('slave')", async () => {
+    const found: Record<string, Order[]> = {};
+    async function readAll(): Promise<Order[]> {
+      const runner = dataSource.createQueryRunner('slave');
+      try {
+        return await runner.manager.find(Order);
+      } finally {
+        await runner.release();
+      }
     }
-    const replication = { master: { url: primary.url }, slaves: [{ url: replica.url }], defaultMode };
-    const app = await startOutboxApp({
-      database: primary,
-      dataSource: await new DataSource({ type: 'postgres', replication, entities: [Order] }).initialize(),
-      outbox: listening(),
-      imports: [InboxModule.forRoot({ migrate: 'auto' })],
-      providers: [Mail],
-    });
-    onTestFinished(() => app.close());
-    await app.service.place({ id: randomUUID(), amountCents: 1 });
-    await app.dispatcher.drain();
-    expect(app.module.get(Mail).found).toEqual(found);
-  },
-);
+    work = async (name) => {
+      found[name] = await readAll();
+    };
+    await drain();
+    expect(found).toEqual({ 'with-transaction': [], 'without-transaction': [], batch: [], guard: [] });
+  });
+
+  it("a slow reader takes at most concurrency × batchesInFlight of the requests' connections", async () => {
+    for (let count = 0; count < 11; count += 1) await place();
+    const locker = dataSource.createQueryRunner();
+    onTestFinished(() => locker.release());
+    await locker.query('select pg_advisory_lock(1)');
+    let [running, most] = [0, 0];
+    work = async (name) => {
+      if (name !== 'without-transaction') return;
+      most = Math.max(most, ++running);
+      await dataSource.createQueryBuilder().select('pg_advisory_xact_lock_shared(1)').fromDummy().getRawOne();
+      running -= 1;
+    };
+    const draining = drain();
+    await expect.poll(() => dataSource.query('select from pg_locks where not granted')).toHaveLength(4);
+    await place();
+    await locker.query('select pg_advisory_unlock(1)');
+    await draining;
+    expect(most).toBe(4);
+  });
+});

@@ -29,6 +29,7 @@ import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
 import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
 import type { ManagedCall } from '../transaction/scope/scope.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
+import { readingFromPrimary } from '../transaction/typeorm/primary-reads.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';
@@ -102,7 +103,9 @@ export class InboxService {
         ? this.inOwnTransaction(message, entry, apply, { call, signal: options.signal })
         : this.inOuterTransaction(message, outer, apply, { call, signal: options.signal });
     };
-    return this.telemetry.processing(message, () => this.withTransientAsUnavailable(message, work));
+    return this.telemetry.processing(message, () =>
+      this.withTransientAsUnavailable(message, () => readingFromPrimary(work)),
+    );
   }
 
   /**

@@ -13,6 +13,7 @@ import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
 import { commitCheckOf } from '../transaction/outer-transaction.js';
+import { readingFromPrimary } from '../transaction/typeorm/primary-reads.js';
 import { BatchEligibility } from './batch-eligibility.js';
 import { IdleTransactionWatch } from './diagnostics/idle-transaction-watch.js';
 import { ListenerFailureLog } from './diagnostics/listener-failure-log.js';
@@ -61,7 +62,8 @@ export class Listener {
     signal: AbortSignal,
   ): Promise<'processed' | 'duplicate'> {
     const { where } = this.handler;
-    if (this.callHandler === undefined) {
+    const { callHandler } = this;
+    if (callHandler === undefined) {
       throw new ConfigurationError(
         `${where} is request-scoped, or depends on a provider that is. Put it on a singleton provider or controller. ${REQUEST_SCOPE_RECIPE}`,
       );
@@ -85,7 +87,7 @@ export class Listener {
     };
     signal.addEventListener('abort', reportUnfinished);
     try {
-      await this.callHandler(message, data, context);
+      await readingFromPrimary(() => callHandler(message, data, context));
       if (message.isJoined) await message.confirmCommit();
       if (context.outcome === undefined) throw interceptedError(where, lastError);
       return context.outcome;

@@ -15,6 +15,7 @@ import { admitStatement } from '../scope/separate-writes.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
+import { primaryReadsHook } from './primary-reads.js';
 import { queryCacheHook } from './query-cache-hooks.js';
 import { withOwnData } from './runner-data.js';
 import { scopeOn } from './runner-hooks.js';
@@ -33,7 +34,7 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
 
 /**
  * Makes repositories, managers, query builders, `dataSource.query`, ActiveRecord statics and lazy relations of this
- * DataSource take part in the ambient transaction. Idempotent. Outside a transaction nothing changes.
+ * DataSource take part in the ambient transaction. Idempotent. Outside transactions and handlers nothing changes.
  *
  * The hooks are on the prototype of EntityManager, because many applications build repositories with
  * `dataSource.createEntityManager()` before the module is initialized.
@@ -48,6 +49,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   const onInstances = [
     ...dataSourceHooks(dataSource, cacheHook),
     cacheHook,
+    primaryReadsHook(dataSource),
     ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
   ];
   const hooks = [
