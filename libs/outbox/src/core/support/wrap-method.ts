@@ -29,7 +29,9 @@ export function wrapMethod<Self extends object>(target: Self, name: string, arou
     };
     return Object.assign(wrapper, { __wrapped: true, __original: uninstrumented, __unwrap: unwrap });
   }
-  const outermost = wrapperOf(Object.hasOwn(target, name) ? methods[name] : undefined);
+  // Take the value that the assignment replaces. A proxy may return a function that calls it, and would then call the wrapper.
+  const replaced = Object.getOwnPropertyDescriptor(target, name);
+  const outermost = wrapperOf(replaced && (replaced.value ?? methods[name]));
   methods[name] = outermost;
   return outermost;
 }
