@@ -6,6 +6,7 @@ import { ConfigurationError } from '../support/errors.js';
 import { setDistance } from '../support/shutdown.js';
 import { reportUnreadyTables } from '../support/unready-tables.js';
 import { refuseInMemoryDriver } from '../transaction/connection/other-drivers.js';
+import { connectTypeormTransactional } from '../transaction/libraries/typeorm-transactional.js';
 import { refuseApiAccess } from './api-roles.js';
 import { relationsCreatedBy } from './api-roles.sql.js';
 import type { SchemaComponent } from './component.js';
@@ -60,6 +61,8 @@ export class SchemaStartup {
   /** @throws ConfigurationError, SchemaVersionError, DatabaseUnreachableError */
   async finish(): Promise<void> {
     this.haveHooksEnded = true;
+    // A provider or a hook may have registered the DataSource since the module was created.
+    for (const { dataSource } of this.needed) connectTypeormTransactional(dataSource);
     const postponed = this.postponed.splice(0);
     const outdated: OutdatedTables[] = [];
     for (const tables of postponed) {

@@ -7,7 +7,7 @@ import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
-import { enlisted, markHookedOnce } from '../process-state.js';
+import { enlisted, hasHooks, markHookedOnce } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 import { markUnhooked, restoreQueryHook } from '../typeorm/runner-hooks.js';
@@ -38,6 +38,10 @@ export function hasTypeormTransactional(dataSource: DataSource): boolean {
  * @throws ConfigurationError if the installed version is not supported.
  */
 export function connectTypeormTransactional(dataSource: DataSource): void {
+  // Version 1 sets no mark. It gives every manager an accessor, unlike a test that spies on one of them.
+  if (hasForeignAccessor(dataSource.manager) && hasForeignAccessor(dataSource.createEntityManager())) {
+    throw unsupportedError('1, or another package that replaces "queryRunner" of every EntityManager,');
+  }
   if (!hasTypeormTransactional(dataSource) || connected.has(dataSource)) return;
   const found = loadPackage();
   connected.add(dataSource);
@@ -46,6 +50,11 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
       'typeorm-transactional is in use, but is bundled or cannot be found. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
     );
   } else if (markHookedOnce(found.storage)) new StorageHooks(found).install();
+}
+
+function hasForeignAccessor(manager: EntityManager | undefined): boolean {
+  const get = manager && Object.getOwnPropertyDescriptor(manager, 'queryRunner')?.get;
+  return get !== undefined && !hasHooks(get);
 }
 
 /**
@@ -203,8 +212,12 @@ function loadPackage(): Package | undefined {
     }
   }
   if (unsupported === undefined) return undefined;
-  throw new ConfigurationError(
-    `typeorm-transactional ${unsupported} is not supported: inside @EmitsEvent and handlers, REQUIRES_NEW would join the transaction, and commit hooks would run before its outcome is known. Run "npm install typeorm-transactional@0.6".`,
+  throw unsupportedError(unsupported);
+}
+
+function unsupportedError(version: string): ConfigurationError {
+  return new ConfigurationError(
+    `typeorm-transactional ${version} is not supported: inside @EmitsEvent and handlers, REQUIRES_NEW would join the transaction, and commit hooks would run before its outcome is known. Run "npm install typeorm-transactional@0.6".`,
   );
 }
 
