@@ -107,12 +107,30 @@ describe.each(PLATFORMS)('a 503 response of the inbox on %s', (platform) => {
   });
 });
 
-describe('a replica that is shutting down', () => {
+describe.each(PLATFORMS)('a replica on %s that is shutting down', (platform) => {
   async function startStopping(): Promise<InboxApp> {
-    const app = closedAfterTest(await startInboxApp({ controllers: [events], inbox: INBOX }));
+    const app = closedAfterTest(await startInboxApp({ platform, controllers: [events], inbox: INBOX }));
     await app.app.get(InboxShutdown).stop();
     return app;
   }
+
+  it('acknowledges the event of a running handler', async () => {
+    const app = await startInboxApp({ platform, controllers: [events] });
+    const stop = vi.spyOn(app.app.get(InboxShutdown), 'stop');
+    const [started, finished] = [gate(), gate()];
+    work = () => {
+      started.open();
+      return finished.opened;
+    };
+
+    const answer = app.deliver(orderPlaced(), { headers: { connection: 'close' } });
+    await started.opened;
+    const closed = app.close();
+    await expect.poll(() => stop.mock.calls).not.toEqual([]);
+    finished.open();
+    expect((await answer).status).toBe(201);
+    await closed;
+  });
 
   it('does not pause the endpoint when its handler fails', async () => {
     const app = await startStopping();

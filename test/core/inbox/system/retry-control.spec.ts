@@ -64,6 +64,7 @@ async function overRequests(): Promise<Transport> {
 const COUNTING_SENDERS = [
   { name: 'Express', open: () => overHttp('express') },
   { name: 'Fastify', open: () => overHttp('fastify') },
+  { name: 'NodeAdapter', open: () => overHttp('node') },
   { name: 'in-process', open: inProcess },
 ];
 
