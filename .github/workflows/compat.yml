@@ -24,9 +24,14 @@ jobs:
               .ci/run test/brokers/ test/formats/ test/application/ test/core/event/ test/core/inbox/ test/core/telemetry/
               test/dashboard/parked-browser.spec.ts test/operations/search/ test/release/rolling-upgrade/two-services.spec.ts test/release/rolling-upgrade/further-services.spec.ts test/system/e2e/ test/system/faults/
               test/cli/held-aggregates.spec.ts test/dashboard/held-browser.spec.ts test/release/rolling-upgrade/parked-messages.spec.ts
+          - name: Other peers
+            command: >-
+              npm run update-pins -- --peers &&
+              .ci/run test/package/supported-versions.spec.ts test/core/dispatch/ test/core/emit/ test/core/transaction/
+              test/http/ test/operations/health/ test/wal/
     runs-on: ubuntu-latest
     container:
-      image: node:22-bookworm
+      image: node:24-bookworm
       options: --init --shm-size=1g
     timeout-minutes: 90
     steps:

@@ -28,8 +28,20 @@ describe('updating a pinned version', () => {
     expect(newestVersion({ name: '@platformatic/kafka', pinned, node }, published)).toBe(expected);
   });
 
-  it("with --peers includes Nest and the brokers' clients, but no test tool", () => {
-    const peers = ['@nestjs/microservices', '@nestjs/testing', 'amqp-connection-manager', 'bullmq', 'kafkajs', 'pg'];
+  it.each([
+    ['ioredis', ['6.2.0', '7.0.0', '8.0.0-beta.1'], '7.0.0'],
+    ['@nestjs/core', ['12.9.0', '13.0.0'], '13.0.0'],
+    ['typescript', ['6.0.3', '7.1.2'], '6.0.3'],
+  ])('with --peers takes an unsupported %s, unless it is held back on purpose', (name, versions, expected) => {
+    const published = versions.map((version) => ({ version }));
+    const pin = { name, pinned: versions[0] ?? '', node: '24.0.0', allowsUnsupported: true };
+    expect(newestVersion(pin, published)).toBe(expected);
+  });
+
+  it("with --peers includes Nest, the brokers' clients and the patched libraries, but no test tool", () => {
+    const clients = ['amqp-connection-manager', 'bullmq', 'kafkajs', 'pg', '@golevelup/nestjs-rabbitmq'];
+    const patched = ['nestjs-cls', '@nestjs-cls/transactional', 'typeorm-transactional'];
+    const peers = ['@nestjs/microservices', '@nestjs/testing', ...clients, ...patched];
     expect([...peers, 'vitest', 'fauxqs'].filter(isPeer)).toEqual(peers);
   });
 });

@@ -25,7 +25,6 @@ const RANGES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     Object.entries(SUPPORTED_VERSIONS).map(([name, [lowest, major = '*']]) => [name, `${lowest} - ${major}`]),
   ),
-  ...HELD_BACK,
 };
 
 const [, NEWEST_NEST] = SUPPORTED_VERSIONS['@nestjs/microservices'];
@@ -33,15 +32,24 @@ const [, NEWEST_NEST] = SUPPORTED_VERSIONS['@nestjs/microservices'];
 /** Whether applications run the library with this package. Nest reaches RabbitMQ through amqp-connection-manager. */
 export function isPeer(name: string): boolean {
   const peers = { ...library.peerDependencies, ...library.peerDependenciesMeta };
-  return name in peers || name.startsWith('@nestjs/') || name === 'amqp-connection-manager';
+  return name in peers || /nestjs|^typeorm-transactional$|^amqp-connection-manager$/.test(name);
+}
+
+interface Pin {
+  readonly name: string;
+  readonly pinned: string;
+  readonly node: string;
+  /** Also considers versions that the library does not support yet. */
+  readonly allowsUnsupported?: boolean | undefined;
 }
 
 /** Returns the newest stable version that the library supports and that runs on this Node. It is never below `pinned`. */
 export function newestVersion(
-  { name, pinned, node }: { readonly name: string; readonly pinned: string; readonly node: string },
+  { name, pinned, node, allowsUnsupported }: Pin,
   published: readonly PublishedVersion[],
 ): string {
-  const range = RANGES[name] ?? (name.startsWith('@nestjs/') ? `<=${NEWEST_NEST}` : '*');
+  const supportedRange = RANGES[name] ?? (name.startsWith('@nestjs/') ? `<=${NEWEST_NEST}` : '*');
+  const range = HELD_BACK[name] ?? (allowsUnsupported ? '*' : supportedRange);
   const supported = published.filter(({ version }) => semver.gte(version, pinned) && semver.satisfies(version, range));
   const runnable = supported.filter(({ engines }) => semver.satisfies(node, engines?.node ?? '*'));
   // If even the pinned version needs a later Node, the tests run it on one, or in a browser.

@@ -16,7 +16,7 @@ export const SUPPORTED_VERSIONS = {
   '@nestjs/terminus': ['10.2.0', 12],
   '@platformatic/kafka': ['1.0.0'],
   amqplib: ['0.10.5', 2],
-  cron: ['3.1.0', 4],
+  cron: ['3.1.0', 5],
   ioredis: ['5.4.0', 6],
   kafkajs: ['2.2.4', 2],
   'pg-logical-replication': ['2.3.0', 2],
