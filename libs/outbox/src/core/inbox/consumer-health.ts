@@ -1,5 +1,4 @@
 import { Logger } from '@nestjs/common';
-import { Deadline } from '../support/deadline.js';
 import { logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
 
@@ -56,12 +55,12 @@ export class ConsumerHealth {
   /** Reports the handler as stalled after `stalledAfterMs`, until the returned function is called. */
   watchForStall(handler: string): () => void {
     const stall = { handler };
-    const deadline = new Deadline(this.stalledAfterMs, () => {
+    const timer = setTimeout(() => {
       this.stalls.add(stall);
       this.logger.error(logLine('handler stalled', { handler, afterMs: this.stalledAfterMs }));
-    });
+    }, this.stalledAfterMs).unref();
     return () => {
-      deadline.cancel();
+      clearTimeout(timer);
       this.stalls.delete(stall);
     };
   }

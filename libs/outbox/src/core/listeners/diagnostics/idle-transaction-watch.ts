@@ -1,6 +1,5 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { Deadline } from '../../support/deadline.js';
 import { whenSettled } from '../../support/timing.js';
 import { statementActivityOf } from '../../transaction/outer-transaction.js';
 
@@ -18,13 +17,12 @@ export class IdleTransactionWatch {
     let seen = activity.sent;
     let idleChecks = 0;
     const check = (): void => {
-      nextCheck = new Deadline(CHECK_EVERY_MS, check);
       idleChecks = activity.isBusy || activity.sent !== seen ? 0 : idleChecks + 1;
       seen = activity.sent;
       if (idleChecks === IDLE_CHECKS) this.report(listener);
     };
-    let nextCheck = new Deadline(CHECK_EVERY_MS, check);
-    return whenSettled(call(), () => nextCheck.cancel());
+    const checks = setInterval(check, CHECK_EVERY_MS).unref();
+    return whenSettled(call(), () => clearInterval(checks));
   }
 
   private report(listener: string): void {

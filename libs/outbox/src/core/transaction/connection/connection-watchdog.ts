@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
-import { Deadline, resolvesWithin } from '../../support/deadline.js';
+import { resolvesWithin } from '../../support/deadline.js';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
 import { cancelAndClose, requestCancel } from './cancel-request.js';
 import { ConnectionState, discardIfReadOnly } from './connection-state.js';
@@ -67,7 +67,7 @@ interface Watched {
 }
 
 class Watchdog {
-  private nextCheck: Deadline;
+  private readonly checks: NodeJS.Timeout;
   private readonly intervalMs: number;
   private bytes = -1;
   private silentMs = 0;
@@ -80,16 +80,15 @@ class Watchdog {
     private readonly lockLimitMs: number,
   ) {
     this.intervalMs = Math.ceil(timeoutMs / CHECKS_PER_TIMEOUT);
-    this.nextCheck = new Deadline(this.intervalMs, () => this.check());
+    this.checks = setInterval(() => this.check(), this.intervalMs).unref();
   }
 
   stop(): void {
     this.isStopped = true;
-    this.nextCheck.cancel();
+    clearInterval(this.checks);
   }
 
   private check(): void {
-    this.nextCheck = new Deadline(this.intervalMs, () => this.check());
     this.silentMs = this.isSilentSince(this.bytes) ? this.silentMs + this.intervalMs : 0;
     this.bytes = this.transferredBytes();
     if (this.silentMs === 0 || this.isProbing) return;
