@@ -23,7 +23,7 @@ const { BROKER, DATABASE, OPTIONS = '{}' } = process.env;
 
 @Controller()
 class Shipping {
-  @Inbox('shipping', { ordered: true })
+  @Inbox('shipping', { ordered: 'arrival-per-process' })
   @EventPattern<string[]>(['order.placed', 'outbox.event.order'])
   async onPlaced(@InboxEnvelope() event: ReceivedEvent, @InboxTransaction() manager: EntityManager): Promise<void> {
     const { kills, step } = event.payload as { kills: boolean; step: number }; // written by the test

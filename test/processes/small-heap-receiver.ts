@@ -75,7 +75,7 @@ class Orders {
 @Controller()
 class Queue {
   @EventPattern<string[]>(['class-validator', 'zod', 'valibot'])
-  @Inbox('broker', { ordered: true })
+  @Inbox('broker', { ordered: 'arrival-per-process' })
   fromBroker(@Order _order: object): string {
     return 'applied';
   }

@@ -59,7 +59,7 @@ export function inboxController(
   options: Parameters<typeof Inbox>[1] = PLACED,
   ...others: MethodDecorator[]
 ) {
-  return controller(name, Inbox(name, { ordered: true, ...options }), subscription, ...others);
+  return controller(name, Inbox(name, { ordered: 'arrival-per-process', ...options }), subscription, ...others);
 }
 
 export async function publish(

@@ -39,13 +39,13 @@ async function openSystem() {
     @Controller()
     class Handlers {
       @EventPattern<string>('first')
-      @Inbox('first', { ordered: true })
+      @Inbox('first', { ordered: 'arrival-per-process' })
       first(@InboxEnvelope() { id }: ReceivedEvent) {
         return handle(id);
       }
 
       @EventPattern<string>('second')
-      @Inbox('second', { dataSource: SECOND, ordered: true })
+      @Inbox('second', { dataSource: SECOND, ordered: 'arrival-per-process' })
       second(@InboxEnvelope() { id }: ReceivedEvent) {
         return handle(id);
       }

@@ -22,7 +22,7 @@ import { HttpOnlyFilter } from './http-only-filter.js';
 const PATTERNS = ['order.placed', 'outbox.event.order', 'unreadable'];
 
 /** These handlers also run on queues that keep no order across processes. */
-const ORDERED = { ordered: true };
+const ORDERED = { ordered: 'arrival-per-process' } as const;
 
 /** Makes handlers fail as often as a test says. */
 @Injectable()

@@ -1,6 +1,6 @@
 import { SQS } from '@aws-sdk/client-sqs';
 import { EventPattern, MessagePattern, type MicroserviceOptions, Transport } from '@nestjs/microservices';
-import { OutboxEvent } from 'nestjs-transactional-outbox';
+import { Inbox, NonRetryableError, OutboxEvent } from 'nestjs-transactional-outbox';
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -18,7 +18,10 @@ class UnorderedPlaced {
 }
 
 const UNSTATED = { ordered: undefined };
-const REFUSAL = /^shipping\.handle can get ordered events .* "ordered: true" .* "ordered: false" /;
+const BY_ARRIVAL = { ordered: 'arrival-per-process' } as const;
+const SOURCE = { read: () => ({ id: 'e1', type: 'order.placed', payload: {} }) };
+const REFUSAL =
+  /^shipping\.handle can get ordered events .* To keep the order.* "ordered: false" .* "ordered: 'arrival-per-process'"/;
 
 /** Declares the helper's queue again, without its argument. */
 async function withoutArgument<Opened extends Pick<Awaited<ReturnType<typeof openRabbitmq>>, 'channel' | 'place'>>(
@@ -76,7 +79,9 @@ for (const { name, mayLack, open, advice } of [
       ['names a type without a class', { events: ['order.placed'] }],
       ['has an ordered class beside an unordered one', { events: [UnorderedPlaced, Booked] }],
       ['names a type beside an unordered class', { events: [OrderNoted, 'order.placed'] }],
-    ])('fails the start before it receives a message, if it %s and does not state "ordered"', async (_, options) => {
+      ['states "ordered: true"', { ordered: true }],
+      ['has a source, and states "ordered: true"', { source: SOURCE, ordered: true }],
+    ])('fails the start before it receives a message, if it %s', async (_, options) => {
       const queue = await open();
       await publish(queue);
       const { shipping, starting } = start(queue, options);
@@ -86,16 +91,36 @@ for (const { name, mayLack, open, advice } of [
     });
 
     it.each([
-      ['states "ordered: true"', { ordered: true }],
+      ['asks only for the order of arrival', BY_ARRIVAL],
       ['states "ordered: false"', { ordered: false }],
       ['has only unordered classes', { events: [UnorderedPlaced] }],
-      ['has a source', { source: { read: () => ({ id: 'e1', type: 'order.placed', payload: {} }) } }],
+      ['has only unordered classes, and states "ordered: true"', { events: [UnorderedPlaced], ordered: true }],
+      ['has a source', { source: SOURCE }],
     ])('consumes if it %s', async (_, options) => {
       const queue = await open();
       await expectConsumed(queue, start(queue, options).starting);
     });
+
+    it('holds the aggregate of a parked message, if it asks for the order of arrival', async () => {
+      const queue = await open();
+      const { shipping, starting } = start(queue, BY_ARRIVAL);
+      shipping.work.mockRejectedValueOnce(new NonRetryableError('the address is missing'));
+      const { database, committed } = await starting;
+      const countStored = async () => (await database.query('select from processed_events_failed')).length;
+      for (const count of [1, 2]) {
+        await publish(queue, { aggregateId: 'a', sequence: undefined, isOrdered: true });
+        await expect.poll(countStored).toBe(count);
+      }
+      expect([await committed(), shipping.work.mock.calls.length]).toEqual([[], 1]);
+    });
   });
 }
+
+it.each(['true', 'false', 'arrival', null, 0])('@Inbox refuses "ordered: %j"', (ordered) => {
+  expect(() => Inbox('shipping', Object({ ordered }))).toThrow(
+    `"ordered" must be true, false or 'arrival-per-process'`,
+  );
+});
 
 describe.skipIf(rabbitmq.mayLack)('a RabbitMQ handler that does not state "ordered"', () => {
   const shipping = (subscription = on('order.placed')) => inboxController('shipping', subscription, UNSTATED);
@@ -128,6 +153,15 @@ describe.skipIf(rabbitmq.mayLack)('a RabbitMQ handler that does not state "order
   });
 
   it.each([
+    ['has the argument', openRabbitmq, {}],
+    ['is not declared by the process', openOrdinaryRabbitmq, { noAssert: true }],
+  ])('may also state "ordered: true" if the queue %s', async (_, open, options) => {
+    const queue = await open();
+    const stating = inboxController('shipping', on('order.placed'), { ordered: true });
+    await expectConsumed(queue, startConsumer(queue.consumer(options), [stating]));
+  });
+
+  it.each([
     ['an exclusive queue', { queueOptions: { exclusive: true } }],
     ['a queue that RabbitMQ names', { queue: '', queueOptions: { autoDelete: true } }],
     ['a stream', { queueOptions: { arguments: { 'x-queue-type': 'stream' } } }],
@@ -155,7 +189,7 @@ describe.skipIf(rabbitmq.mayLack)('a RabbitMQ handler that does not state "order
     await expect(startConsumer(queue.consumer(), [shipping(subscription)])).rejects.toThrow(
       /only responds to requests/,
     );
-    const stating = inboxController('shipping', subscription, { ordered: true });
+    const stating = inboxController('shipping', subscription, BY_ARRIVAL);
     await expectConsumed(queue, startConsumer(queue.consumer(), [stating]));
   });
 
@@ -227,10 +261,7 @@ describe('an application with a queue that keeps no order beside another server'
 
   it.skipIf(rabbitmq.mayLack)('asks nothing of a handler without the inbox', async () => {
     const queue = await openOrdinaryRabbitmq();
-    const controllers = [
-      inboxController('shipping', on('order.placed'), { ordered: true }),
-      controller('Ping', on('ping')),
-    ];
+    const controllers = [inboxController('shipping', on('order.placed'), BY_ARRIVAL), controller('Ping', on('ping'))];
     await expectConsumed(queue, startConsumer(queue.consumer(), controllers));
   });
 });

@@ -41,7 +41,7 @@ async function consume(options: MicroserviceOptions, pattern: string, source?: I
     constructor(private readonly faults: Faults) {}
 
     @EventPattern<string>(pattern)
-    @Inbox('billing', { source, ordered: true })
+    @Inbox('billing', { source, ordered: 'arrival-per-process' })
     receive(@InboxEnvelope() event: ReceivedEvent): void {
       this.faults.meet('billing');
       seen.push(event);

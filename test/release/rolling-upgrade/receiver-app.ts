@@ -65,8 +65,9 @@ const app = await NestFactory.create(ReceiverModule, { logger: ['error'] });
 app.enableShutdownHooks(['SIGTERM']);
 enableInboxRoutes(app);
 const byQueue = { deserializer: { deserialize: (data: unknown) => ({ pattern: CLOUD_QUEUE, data }) } };
+const queueOptions = { durable: true, arguments: { 'x-single-active-consumer': true } };
 for (const queue of [{ queue: CLOUD_QUEUE, ...byQueue }, { queue: NEST_QUEUE }]) {
-  const options = { ...queue, urls: [RABBITMQ], queueOptions: { durable: true }, noAck: false, prefetchCount: 20 };
+  const options = { ...queue, urls: [RABBITMQ], queueOptions, noAck: false, prefetchCount: 20 };
   app.connectMicroservice({ transport: Transport.RMQ, options }, { inheritAppConfig: true });
 }
 await app.startAllMicroservices();

@@ -7,7 +7,7 @@ import { rabbitmq } from '../../support/brokers.js';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
 import { createTestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
-import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { ORDERED_QUEUE, openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { LAST_RELEASE } from '../versions.js';
 import { installPrograms, PATIENT, type Version } from './programs.js';
 
@@ -17,7 +17,7 @@ export async function setUpServices() {
   const databases = { sender: await createTestDatabase(), receiver: await createTestDatabase() };
   for (const database of Object.values(databases)) onTestFinished(() => database.drop());
   await databases.receiver.query('create table booking (id serial, way text, step integer, sequence integer)');
-  const openQueue = async () => closedAfterTest(await openRabbitmqQueue({ durable: true })).name;
+  const openQueue = async () => closedAfterTest(await openRabbitmqQueue(ORDERED_QUEUE)).name;
   const port = await findFreePort();
   const shared = {
     CLOUD_QUEUE: await openQueue(),

@@ -8,18 +8,18 @@ export interface UnorderedQueue {
   readonly remedy: string;
 }
 
-/** Describes the handlers of the queue that must state `ordered`, and have not. Empty if there are none. */
-export function describeUnstatedOrder(queue: UnorderedQueue, handlers: readonly GuardedHandler[]): string[] {
-  const names = new Set(handlers.filter(mustStateOrder).map(({ where }) => where));
+/** Describes the handlers that expect an order which the queue does not keep. Empty if there are none. */
+export function describeMissingOrder(queue: UnorderedQueue, handlers: readonly GuardedHandler[]): string[] {
+  const names = new Set(handlers.filter(expectsOrder).map(({ where }) => where));
   if (names.size === 0) return [];
   return [
-    `${[...names].join(', ')} can get ordered events from ${queue.description}, so an aggregate's events can be applied out of order. State "ordered" in the options of @Inbox or @InboxConsumer. "ordered: true" needs no other change: each process runs an aggregate's events in the order in which it receives them, but two processes, as in a rolling deployment, do not wait for each other. "ordered: false" runs them in any order. ${queue.remedy}`,
+    `${[...names].join(', ')} can get ordered events from ${queue.description}, so an aggregate's events can be applied out of order, even with "ordered: true". ${queue.remedy} To stay on this queue, set one of two values in the options of @Inbox or @InboxConsumer. "ordered: false" runs events in any order. With "ordered: 'arrival-per-process'", each process runs an aggregate's events in the order in which it receives them, but two processes, as in a rolling deployment, do not wait for each other.`,
   ];
 }
 
-/** Only a source knows whether its events are ordered. */
-function mustStateOrder({ ordered, source, types, knownClasses = [] }: GuardedHandler): boolean {
-  if (ordered !== undefined || source !== undefined) return false;
+function expectsOrder({ ordered, source, types, knownClasses = [] }: GuardedHandler): boolean {
+  // Only a source knows whether its events are ordered.
+  if ((ordered ?? source === undefined) !== true) return false;
   const mayBeOrdered = (type: string): boolean => {
     const classes = knownClasses.filter((one) => one.type === type);
     return classes.length === 0 || classes.some((one) => one.ordered !== false);

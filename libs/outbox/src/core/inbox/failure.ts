@@ -31,7 +31,7 @@ export interface HandlerFailure {
 interface FailedHandler extends WithClasses {
   readonly consumer: string;
   readonly where: string;
-  readonly ordered?: boolean | undefined;
+  readonly ordered?: boolean | 'arrival-per-process' | undefined;
   readonly source?: unknown;
 }
 

@@ -50,7 +50,7 @@ export interface GuardedHandler {
   readonly consumer: string;
   readonly keepResult: boolean;
   /** False if a broker's event need not wait for the earlier ones of its aggregate. */
-  readonly ordered?: boolean | undefined;
+  readonly ordered?: boolean | 'arrival-per-process' | undefined;
   readonly onStale?: StalePolicy | undefined;
   /** The listener options. Set if the dispatcher calls the method: for a listener and for a background route. */
   readonly form: ListenerForm | undefined;

@@ -4,7 +4,7 @@ import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discov
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
-import { describeUnstatedOrder, type UnorderedQueue } from '../../shared/unordered-queue.js';
+import { describeMissingOrder, type UnorderedQueue } from '../../shared/unordered-queue.js';
 import { findUnorderedDeclaration, type QueueDeclaration } from '../consumer/queue-declaration.js';
 import type { ConsumingConnection } from './subscription-watch.js';
 
@@ -60,15 +60,15 @@ function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnectio
   );
   const ofQueues = connections.flatMap((connection) => [
     ...findSharedQueues(handlers, connection),
-    ...findUnstatedOrder(handlers, connection),
+    ...findMissingOrder(handlers, connection),
   ]);
   return [...new Set([...problems, ...ofQueues])];
 }
 
-function findUnstatedOrder(handlers: InboxHandlers, connection: AmqpConnection): string[] {
+function findMissingOrder(handlers: InboxHandlers, connection: AmqpConnection): string[] {
   return handlers.all.flatMap(({ method, handler }) =>
     queuesOf(method, connection).flatMap(({ unordered }) =>
-      unordered ? describeUnstatedOrder(unordered, [handler]) : [],
+      unordered ? describeMissingOrder(unordered, [handler]) : [],
     ),
   );
 }

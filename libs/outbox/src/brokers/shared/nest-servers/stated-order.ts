@@ -2,7 +2,7 @@ import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import type { RoutedServer } from '../routing/routing-check.js';
-import { describeUnstatedOrder, type UnorderedQueue } from '../unordered-queue.js';
+import { describeMissingOrder, type UnorderedQueue } from '../unordered-queue.js';
 
 export interface QueueServer extends RoutedServer {
   readonly transportId: unknown;
@@ -11,23 +11,23 @@ export interface QueueServer extends RoutedServer {
 }
 
 /**
- * Requires `ordered` of the handlers that can get events from a queue that keeps no order.
+ * Refuses the handlers that expect ordered events from a queue that keeps no order.
  *
  * @param servers all servers of the application, so that none of them receives if one is refused.
  * @throws ConfigurationError
  */
-export async function refuseUnstatedOrder(servers: readonly QueueServer[], handlers: InboxHandlers): Promise<void> {
+export async function refuseMissingOrder(servers: readonly QueueServer[], handlers: InboxHandlers): Promise<void> {
   for (const server of servers) {
     if (server.unorderedQueue === undefined) continue;
     const others = servers.filter((other) => other !== server);
     const methods = await methodsOf(server, others);
     const guarded = methods.map((method) => handlers.require(method));
-    const [problem] = describeUnstatedOrder(server.unorderedQueue, guarded);
+    const [problem] = describeMissingOrder(server.unorderedQueue, guarded);
     if (problem === undefined) continue;
     // Nest also gives a @MessagePattern handler the events that have no caller.
     const mayBeUnaffected = others.length > 0 || methods.some(({ subscription }) => subscription?.isRequest);
     const note =
-      ' For a handler that only responds to requests, or is meant for another server, "ordered: true" changes nothing.';
+      ' For a handler that only responds to requests, or is meant for another server, the second value changes nothing.';
     throw new ConfigurationError(mayBeUnaffected ? problem + note : problem);
   }
 }

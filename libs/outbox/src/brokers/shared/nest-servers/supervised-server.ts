@@ -23,7 +23,7 @@ import type { UnorderedQueue } from '../unordered-queue.js';
 import { MessageHandlerGroup, type NestHandler } from './message-handler-group.js';
 import { microserviceServers } from './server-registry.js';
 import { adviceForOtherHandlers, findUnsafeSettings } from './server-settings.js';
-import { type QueueServer, refuseUnstatedOrder } from './stated-order.js';
+import { type QueueServer, refuseMissingOrder } from './stated-order.js';
 
 /** The members of Nest's `Server` that are used here, and the optional ones of the library's servers. */
 interface MicroserviceServer {
@@ -184,7 +184,7 @@ class SupervisedServer implements QueueServer {
       const verifiesPatterns = this.routing !== undefined && !this.routesByType;
       if (!verifiesPatterns && !this.allServers.some(({ unorderedQueue }) => unorderedQueue)) return listen(...args);
       const [callback] = args;
-      return refuseUnstatedOrder(this.allServers, this.handlers)
+      return refuseMissingOrder(this.allServers, this.handlers)
         .then(() => (verifiesPatterns ? this.check.verify() : undefined))
         .then(() => listen(...args), callback);
     });

@@ -19,8 +19,11 @@ export interface InboxConsumerOptions {
   readonly source?: InboxSource | InboxSourceFactory;
   /** What to do with a numbered event that is older than an applied one. Default: keep it for an operator. */
   readonly onStale?: StalePolicy;
-  /** False lets a broker's event run while an earlier one of its aggregate runs or waits for a retry. Default true. */
-  readonly ordered?: boolean;
+  /**
+   * False lets a broker's event run while an earlier one of its aggregate runs or waits for a retry. Default true. A queue that
+   * keeps no order across processes needs false or `'arrival-per-process'`, which runs events in the order in which each process receives them.
+   */
+  readonly ordered?: boolean | 'arrival-per-process';
   /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */
   readonly events?: readonly (EventClass | string)[];
   /**
@@ -38,7 +41,7 @@ const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
   keepResult: 'boolean',
   source: 'opaque',
   onStale: true,
-  ordered: 'boolean',
+  ordered: true,
   events: 'opaque',
   background: BACKGROUND_OPTION_NAMES,
   maxBodyBytes: true,
@@ -74,6 +77,9 @@ const MEMBERS = Symbol('nestjs-transactional-outbox:declared-members');
  */
 export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
   checkOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES, MISPLACED);
+  if (![undefined, true, false, 'arrival-per-process'].includes(options.ordered)) {
+    throw new ConfigurationError(`@Inbox('${consumer}'): "ordered" must be true, false or 'arrival-per-process'.`);
+  }
   return DeclareConsumer('@Inbox', consumer, options);
 }
 
