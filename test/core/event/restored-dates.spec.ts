@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { Expose } from 'class-transformer';
-import { IsOptional, IsString } from 'class-validator';
+import { Expose, Type } from 'class-transformer';
+import { IsArray, IsDateString, IsOptional, IsString, ValidateBy, ValidateIf, ValidateNested } from 'class-validator';
 import {
   AggregateId,
   createEvent,
@@ -75,17 +75,44 @@ describe('a Date that its class does not declare', () => {
     expect(await deliver(event)).toEqual(event);
   });
 
-  async function receiveAs(instance: object): Promise<object | undefined> {
+  async function receiveAs(instance: object, other?: unknown): Promise<object | undefined> {
     const sender = new RecordingOutbox();
-    await sender.emit(opened());
+    await sender.emit(opened(other));
     return withListener(instance, (_, receive) => receive(Object(sender.events[0])));
   }
 
-  it('stays a string for another class', async () => {
+  it('reaches a class with another name', async () => {
     @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
     class Signup {}
-    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: AT });
-    expect(await receiveAs(new Signup())).toMatchObject({ trialEndsAt: TEXT });
+    expect(await receiveAs(new Signup())).toMatchObject({ trialEndsAt: AT });
+  });
+
+  const IsTimestamp = ValidateBy({ name: 'isTimestamp', validator: { validate: (text) => text.endsWith('Z') } });
+  const isText = ValidateIf(({ other }) => typeof other === 'string');
+
+  it.each<[string, PropertyDecorator[], unknown, unknown]>([
+    ['a string that may be null', [IsOptional(), IsString()], AT, TEXT],
+    ['a list of strings', [IsArray(), IsDateString({}, { each: true })], [AT, AT], [TEXT, TEXT]],
+    ['a custom rule that needs a string', [IsTimestamp], AT, TEXT],
+    ['any list', [IsArray()], [AT, TEXT], [AT, TEXT]],
+    ['a string or a date', [isText, IsString()], AT, AT],
+  ])('follows the rules of a listener whose field is %s', async (_, rules, other, expected) => {
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class Signup {}
+    for (const rule of rules) rule(Signup.prototype, 'other');
+    expect(await receiveAs(new Signup(), other)).toEqual({ id: '1', trialEndsAt: AT, other: expected });
+  });
+
+  it('follows the rules of a nested class', async () => {
+    class Trial {
+      @IsOptional() @IsString() endsAt: string | null;
+    }
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class Signup {
+      @ValidateNested() @Type(() => Trial) other: Trial[];
+    }
+    const sent = [Object.assign(new (class {})(), { startsAt: AT, endsAt: AT })];
+    expect(await receiveAs(new Signup(), sent)).toMatchObject({ other: [{ startsAt: AT, endsAt: TEXT }] });
   });
 
   it('stays a string in a copy of the class that declares a string', async () => {
@@ -108,11 +135,11 @@ describe('a Date that its class does not declare', () => {
     expect(await deliver(Object.assign(new Noted(), { at: TEXT }))).toEqual({ id: '1', at: TEXT });
   });
 
-  it('stays a string in and after an upcast', async () => {
+  it('is a string in an upcast, and reaches the new version', async () => {
     const upcast = { 1: (old: { trialEndsAt: unknown }) => ({ ...old, given: typeof old.trialEndsAt }) };
     @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id', version: 2, upcast })
     class AccountOpened {}
-    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: TEXT, given: 'string' });
+    expect(await receiveAs(new AccountOpened())).toMatchObject({ trialEndsAt: AT, given: 'string' });
   });
 
   it("is restored in a field beside a schema, but not in one of the schema's", async () => {

@@ -1,51 +1,48 @@
 import 'reflect-metadata';
 import { types } from 'node:util';
-import { isBundledName } from '../support/class-name.js';
 import { isComposite, isInstance, isObject } from './json.js';
+import { hasValueRule } from './validation/instantiate.js';
 
 /** Field names. An array on the way stands for each of its items, unless a number selects one. */
 export type DatePath = readonly (string | number)[];
 
 /** The fields that were dates when an instance of this class was emitted, and that the class does not declare as dates. */
 export interface DateMarks {
+  /** Part of the stored form, for processes that apply the marks only to a class of this name. */
   readonly className: string;
   readonly paths: readonly DatePath[];
 }
 
-type Slot = readonly [holder: object, key: string | number, text: string];
+interface Slot {
+  readonly holder: object;
+  readonly key: string | number;
+  readonly text: string;
+  /** Whether a rule of the field checks its value. */
+  readonly hasRule: boolean;
+}
 
 /** What `Date.prototype.toJSON()` returns. */
 const DATE_TEXT = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
 /** By the headers of a claimed event. The marks are no part of the envelope, so that no transport can send them. */
-const marksByHeaders = new WeakMap<object, DateMarks>();
+const pathsByHeaders = new WeakMap<object, readonly DatePath[]>();
 
-export function rememberDates(headers: object, marks: DateMarks | undefined): void {
-  if (marks !== undefined) marksByHeaders.set(headers, marks);
+export function rememberDates(headers: object, paths: readonly DatePath[]): void {
+  if (paths.length > 0) pathsByHeaders.set(headers, paths);
 }
 
-export function dateMarksOf(headers: object): DateMarks | undefined {
-  return marksByHeaders.get(headers);
-}
-
-/** The marked paths of a claimed event. None if another class has emitted it, because that may mean other types. */
-export function datePathsFor({ name }: { readonly name: string }, headers: object): readonly DatePath[] {
-  const { className = '', paths = [] } = dateMarksOf(headers) ?? {};
-  return paths.length > 0 && (isBundledName(name, className) || isBundledName(className, name)) ? paths : [];
+export function datePathsOf(headers: object): readonly DatePath[] {
+  return pathsByHeaders.get(headers) ?? [];
 }
 
 /** The paths of the dates that have come back as text. A plain object is not searched, because it keeps its JSON form. */
 export function findDates(event: object, instance: object): DatePath[] {
-  const groups = new Map<string, DatePath[]>();
+  const found: DatePath[] = [];
   // A transform can rebuild a back reference.
   const visited = new Set<object>();
   function visit(sent: unknown, received: unknown, path: DatePath): void {
     if (types.isDate(sent)) {
-      if (received !== sent.toJSON()) return;
-      const names = JSON.stringify(path.filter((step) => typeof step === 'string'));
-      const group = groups.get(names) ?? [];
-      group.push(path);
-      groups.set(names, group);
+      if (received === sent.toJSON()) found.push(path);
     } else if (isComposite(sent) && isComposite(received) && !visited.has(received)) {
       visited.add(received);
       for (const key of stepsInto(sent, received)) {
@@ -55,7 +52,7 @@ export function findDates(event: object, instance: object): DatePath[] {
   }
   visit(event, instance, []);
   // One path serves a whole list, unless some of its items have a string that only looks like a date.
-  return [...groups].flatMap(([names, paths]) => {
+  return [...byField(found)].flatMap(([names, paths]) => {
     const shared: DatePath = JSON.parse(names);
     return slotsAt(instance, shared).length === paths.length ? [shared] : paths;
   });
@@ -69,19 +66,53 @@ function stepsInto(sent: object, received: object): DatePath {
 
 /** Turns the timestamps at these paths into Dates, and returns the instance. Any other value stays, and so does a field that is declared as a string. */
 export function restoreDates(instance: object, paths: readonly DatePath[]): object {
-  for (const path of paths) {
-    for (const [holder, key, text] of slotsAt(instance, path)) {
-      if (Reflect.getMetadata('design:type', holder, String(key)) !== String) Reflect.set(holder, key, new Date(text));
-    }
-  }
+  setDates(paths.flatMap((path) => slotsAt(instance, path)));
   return instance;
 }
 
-function slotsAt(holder: object, [key, ...below]: DatePath): Slot[] {
+/**
+ * Like `restoreDates`, for a valid instance of a class that may differ from the emitted one. A field whose rules reject a Date
+ * keeps its text.
+ */
+export async function restoreValidDates(
+  instance: object,
+  paths: readonly DatePath[],
+  isValid: () => Promise<boolean>,
+): Promise<void> {
+  for (const field of byField(paths).values()) {
+    const slots = field.flatMap((path) => slotsAt(instance, path));
+    setDates(slots);
+    // A custom rule that expects a string can throw.
+    if (!slots.some(({ hasRule }) => hasRule) || (await isValid().catch(() => false))) continue;
+    for (const { holder, key, text } of slots) Reflect.set(holder, key, text);
+  }
+}
+
+function setDates(slots: readonly Slot[]): void {
+  for (const { holder, key, text } of slots) {
+    if (Reflect.getMetadata('design:type', holder, String(key)) !== String) Reflect.set(holder, key, new Date(text));
+  }
+}
+
+/** Groups the paths by their names, as JSON, without the numbers of items. */
+function byField(paths: readonly DatePath[]): Map<string, DatePath[]> {
+  const groups = new Map<string, DatePath[]>();
+  for (const path of paths) {
+    const names = JSON.stringify(path.filter((step) => typeof step === 'string'));
+    const group = groups.get(names) ?? [];
+    group.push(path);
+    groups.set(names, group);
+  }
+  return groups;
+}
+
+function slotsAt(holder: object, [key, ...below]: DatePath, isBelowRule = false): Slot[] {
   if (key === undefined || !Object.hasOwn(holder, key)) return [];
   const value: unknown = Reflect.get(holder, key);
+  const hasRule = isInstance(holder) ? hasValueRule(Object.getPrototypeOf(holder), String(key)) : isBelowRule;
   if (Array.isArray(value) && typeof below[0] !== 'number')
-    return value.flatMap((_, index) => slotsAt(value, [index, ...below]));
-  if (isObject(value) || Array.isArray(value)) return slotsAt(value, below);
-  return below.length === 0 && typeof value === 'string' && DATE_TEXT.test(value) ? [[holder, key, value]] : [];
+    return value.flatMap((_, index) => slotsAt(value, [index, ...below], hasRule));
+  if (isObject(value) || Array.isArray(value)) return slotsAt(value, below, hasRule);
+  const isTimestamp = below.length === 0 && typeof value === 'string' && DATE_TEXT.test(value);
+  return isTimestamp ? [{ holder, key, text: value, hasRule }] : [];
 }

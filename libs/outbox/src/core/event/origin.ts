@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { dateMarksOf, rememberDates } from './date-marks.js';
+import { datePathsOf, rememberDates } from './date-marks.js';
 
 /**
  * Digests of the aggregates whose events led to an event, the earliest first. It is stored with the event, so that an
@@ -47,6 +47,6 @@ export function rememberOrigin(headers: object, origin: Origin | undefined): voi
 export function copyHeaders<Headers extends object>(headers: Headers): Headers {
   const copy = { ...headers };
   if (origins.has(headers)) rememberOrigin(copy, origins.get(headers));
-  rememberDates(copy, dateMarksOf(headers));
+  rememberDates(copy, datePathsOf(headers));
   return copy;
 }

@@ -228,8 +228,8 @@ export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths
   }
   const { [MARKS_HEADER]: _marks, ...headers } = stored;
   rememberOrigin(headers, paths.find(([first]) => first === ORIGIN_MARK)?.slice(1));
-  const [, className, ...dates] = paths.find(([first]) => first === DATES_MARK) ?? [];
-  if (typeof className === 'string') rememberDates(headers, { className, paths: dates.filter(Array.isArray) });
+  const [, _className, ...dates] = paths.find(([first]) => first === DATES_MARK) ?? [];
+  rememberDates(headers, dates.filter(Array.isArray));
   return { headers, paths: paths.filter(([first]) => first !== ORIGIN_MARK && first !== DATES_MARK) };
 }
 

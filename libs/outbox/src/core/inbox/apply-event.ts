@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { datePathsFor, restoreDates } from '../event/date-marks.js';
+import { datePathsOf, restoreDates, restoreValidDates } from '../event/date-marks.js';
 import { type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
 import { describeNewerVersion, type ReceivedEvent } from '../event/envelope.js';
 import { isObject, type JsonObject } from '../event/json.js';
@@ -129,7 +129,7 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
 
   const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
-  const dates = definition.version === event.version ? datePathsFor(eventClass, event.headers) : [];
+  const dates = datePathsOf(event.headers);
   if (schema !== undefined && !parsed) {
     const issues = await findManyIssues(schema, payload);
     if (issues !== undefined) throw invalid(describeIssues(issues, payload, eventClass));
@@ -143,7 +143,9 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   const { instance, complete } = converting(definition, () => instantiate(eventClass, fields));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
-  return trackInstance(event.payload, restoreDates(complete(), dates));
+  if (dates.length > 0)
+    await restoreValidDates(instance, dates, async () => (await findViolations(instance)).length === 0);
+  return trackInstance(event.payload, complete());
 }
 
 /** A problem can list every unknown key, or quote a long text. */

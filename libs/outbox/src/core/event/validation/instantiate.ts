@@ -262,10 +262,12 @@ function toDates(value: unknown): unknown {
 function declaresDate(prototype: object, property: string): boolean {
   const rules = rulesOf(prototype).get(property) ?? [];
   if (rules.some((rule) => DATE_RULES.includes(rule))) return true;
-  return (
-    Reflect.getMetadata('design:type', prototype, property)?.name === 'Date' &&
-    rules.every((rule) => PRESENCE_RULES.includes(rule))
-  );
+  return Reflect.getMetadata('design:type', prototype, property)?.name === 'Date' && !hasValueRule(prototype, property);
+}
+
+/** Whether a class-validator rule of the property checks more than its presence. */
+export function hasValueRule(prototype: object, property: string): boolean {
+  return (rulesOf(prototype).get(property) ?? []).some((rule) => !PRESENCE_RULES.includes(rule));
 }
 
 /** Whether the class has any class-validator rule. */
