@@ -5,7 +5,10 @@ import fc from 'fast-check';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
 import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
+import { datePathsOf } from '../../../libs/outbox/src/core/event/date-marks.js';
 import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/json.js';
+import { originAfter, UNTRACED } from '../../../libs/outbox/src/core/event/origin.js';
+import { withMarks } from '../../../libs/outbox/src/core/event/sensitive.js';
 import { instantiate } from '../../../libs/outbox/src/core/event/validation/instantiate.js';
 import { findViolations } from '../../../libs/outbox/src/core/event/validation/violations.js';
 import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/inbox-message.js';
@@ -155,6 +158,13 @@ describe('an envelope', () => {
       });
       deepStrictEqual(read(record.body, record.headers), { ...envelope, source: 'a queue', isOrdered: true });
     }));
+
+  it("is read from a Debezium record without the marks of the sender's event log", () => {
+    const stored = withMarks('{"tenant":"a"}', [['email']], ['digest'], { className: 'Invoiced', paths: [['dueAt']] });
+    const event = read('{}', { id: '1', aggregateType: 'invoice', aggregateId: '7', eventHeaders: stored });
+    expect(event.headers).toEqual({ tenant: 'a' });
+    expect([datePathsOf(event.headers), originAfter(event)]).toEqual([[], [UNTRACED]]);
+  });
 
   it('with an arbitrary attribute is either read or rejected as malformed', () =>
     forAll(

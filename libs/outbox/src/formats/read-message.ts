@@ -1,6 +1,7 @@
 import { parseHeaders, parseSequence } from '../core/event/cloud-event.js';
 import type { ReceivedEvent } from '../core/event/envelope.js';
 import { memberAt, peekJson } from '../core/event/json.js';
+import { splitMarks } from '../core/event/sensitive.js';
 import { parseTimestamp } from '../core/event/validation/instantiate.js';
 import { UNTYPED, withDeclaredType } from '../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../core/support/errors.js';
@@ -186,7 +187,8 @@ function routedEvent({ headers, source }: RawMessage, id: string, payload: unkno
     source,
     type: declaredType(headers, undefined) ?? UNTYPED,
     payload,
-    headers: parseHeaders(headers.eventHeaders),
+    // The dispatcher sends no marks. The copy also drops the origin and the dates, which hold only in the sender's outbox.
+    headers: { ...splitMarks(parseHeaders(headers.eventHeaders)).headers },
     version: Number.parseInt(headers.eventVersion ?? '1', 10) || 1,
     aggregateType: headers.aggregateType,
     aggregateId: headers.aggregateId,
