@@ -101,11 +101,21 @@ describe.each([
     expect(await events()).toMatchObject([{ id, deliverAt: options.deliverAt, sequence: undefined }]);
   });
 
+  it.each([{ delayMs: -75_600_000 }, { delayMs: -1e16 }, { deliverAt: new Date(-8.64e15) }])(
+    'a time in the past is due now: %o',
+    async (options) => {
+      const [id] = await emit(step('a', 1), options);
+      const [event] = await events();
+      expect(event?.id).toBe(id);
+      expect(event?.deliverAt?.getTime()).toBeLessThanOrEqual(Date.now());
+    },
+  );
+
   it('an invalid option is rejected with its name, and the transaction stays usable', async () => {
     const keys = ['', 'k'.repeat(256), '\u0000', '\ud800', 7, null];
     const bad = {
-      delayMs: [-1, Number.NaN, Number.POSITIVE_INFINITY, 1e16, '5', 5n, null],
-      deliverAt: [new Date('never'), new Date(8.64e15), new Date(-8.64e15), '2030-01-01', 5, null],
+      delayMs: [Number.NEGATIVE_INFINITY, Number.NaN, Number.POSITIVE_INFINITY, 1e16, '5', 5n, null],
+      deliverAt: [new Date('never'), new Date(8.64e15), '2030-01-01', 5, null],
       dedupeKey: keys,
       dedupeWindowMs: [0, Number.NaN, '5'],
       cancelKey: ['not scheduled'],

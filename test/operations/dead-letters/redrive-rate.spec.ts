@@ -72,6 +72,12 @@ describe.each<{ kind: string; event: (index: number) => object }>([
     expect(gaps).toEqual(times(4, () => 1000));
   });
 
+  it('are due at once after a redrive with a negative delay', async () => {
+    const { module, database } = await startWith('dead', times(2, event));
+    expect(await module.get(DeadLetterService).redrive(ALL, byHand, { delayMs: -1000 })).toBe(2);
+    expect(await database.query('select from outbox_delivery where status = 0 and available_at > now()')).toEqual([]);
+  });
+
   it('keep the rate of a replay after a pause', async () => {
     const { module, gapsAfterPause } = await startWith('delivered', times(5, event));
     const gaps = await gapsAfterPause(() => module.get(ReplayService).replay(ALL, byHand, { perSecond: 5 }));

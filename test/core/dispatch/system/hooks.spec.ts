@@ -121,7 +121,16 @@ it('backoff chooses the delay from the attempt and the error', async () => {
   expect((await queue.deliveries())[0]?.dueInMs).toBeGreaterThan(7_000_000);
 });
 
-it.each([throwing, async () => throwing(), () => -1, () => Number.NaN, () => 1e300, () => '5'])(
+it('a negative backoff, such as the time until a past date, means now', async () => {
+  const queue = await start({ transport: rejecting, retryBaseMs: 60_000, backoff: () => -5000 });
+  await queue.emitUnordered(1);
+  await queue.dispatcher.dispatchOnce();
+  const [row] = await queue.deliveries();
+  expect(row?.error).not.toContain('backoff');
+  expect(row?.dueInMs).toBeLessThanOrEqual(0);
+});
+
+it.each([throwing, async () => throwing(), () => Number.NaN, () => 1e300, () => '5'])(
   'an unusable backoff falls back to the default and shows in the error: %s',
   async (backoff) => {
     const transport = new MemoryTransport({ respond: (): PublishOutcome => ({ kind: 'retry', error: 'busy' }) });

@@ -46,7 +46,7 @@ export interface EmitOptions {
   readonly each?: readonly PerEventOptions[];
   /** `false` does not call the `headers` function of OutboxModule, for background code that has no request. Default true. */
   readonly moduleHeaders?: boolean;
-  /** Schedules the events for this many milliseconds after the emit, by the database's clock. At most 100 years. */
+  /** Schedules the events for this many milliseconds after the emit, by the database's clock. At most 100 years. A negative delay is due immediately. */
   readonly delayMs?: number;
   /** Schedules the events for this time, by the database's clock. A time in the past is due immediately. */
   readonly deliverAt?: Date;
@@ -97,7 +97,8 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 export function storeOptionsOf(events: readonly object[], options: EmitOptions): StoreOptions | undefined {
   const schedule = scheduleOf(options);
   const { dedupeKey, dedupeWindowMs: windowMs = DAY_MS } = options;
-  requireDuration('dedupeWindowMs', windowMs, 1);
+  if (!(typeof windowMs === 'number' && windowMs >= 1 && windowMs <= LONGEST_MS))
+    throw invalid('dedupeWindowMs', windowMs, 'a number of milliseconds from 1 up to 100 years');
   if (dedupeKey === undefined) return schedule && { schedule };
   requirePresent('"dedupeKey"', requireKey('dedupeKey', dedupeKey));
   // Scoped by type, so that an order id used as the key of two different events suppresses neither.
@@ -125,17 +126,18 @@ function scheduleOf({ delayMs, deliverAt, cancelKey }: EmitOptions): Schedule | 
       '"cancelKey" requires "delayMs" or "deliverAt". Only scheduled events can be canceled.',
     );
   }
-  if (deliverAt === undefined) requireDuration('delayMs', delayMs, 0);
-  else if (delayMs !== undefined) throw new InvalidEventError('Set either "delayMs" or "deliverAt", not both.');
-  else if (!(types.isDate(deliverAt) && deliverAt.getTime() >= 0 && deliverAt.getTime() < YEAR_10000_MS))
-    throw invalid('deliverAt', deliverAt, 'a valid Date in the years 1970 to 9999');
+  if (deliverAt === undefined) {
+    if (!(Number.isFinite(delayMs) && Number(delayMs) <= LONGEST_MS))
+      throw invalid('delayMs', delayMs, 'a number of milliseconds, up to 100 years');
+  } else if (delayMs !== undefined) throw new InvalidEventError('Set either "delayMs" or "deliverAt", not both.');
+  else if (!(types.isDate(deliverAt) && deliverAt.getTime() < YEAR_10000_MS))
+    throw invalid('deliverAt', deliverAt, 'a valid Date before the year 10000');
   if (cancelKey !== undefined) requirePresent('"cancelKey"', requireKey('cancelKey', cancelKey));
-  return { delayMs, deliverAt: deliverAt && new Date(deliverAt), cancelKey };
-}
-
-function requireDuration(name: string, ms: unknown, shortestMs: number): void {
-  if (typeof ms === 'number' && ms >= shortestMs && ms <= LONGEST_MS) return;
-  throw invalid(name, ms, `a number of milliseconds from ${shortestMs} up to 100 years`);
+  return {
+    delayMs: delayMs && Math.max(0, delayMs),
+    deliverAt: deliverAt && new Date(Math.max(0, deliverAt.getTime())),
+    cancelKey,
+  };
 }
 
 function requireKey(name: string, key: unknown): string {
@@ -313,7 +315,7 @@ function contentOf(
 
 function idFor({ deliverAt, delayMs }: EmitOptions): string {
   if (deliverAt !== undefined) return newEventIdAt(Math.max(deliverAt.getTime(), wallClockMs()));
-  return delayMs === undefined ? newEventId() : newEventIdAt(wallClockMs() + delayMs);
+  return delayMs === undefined ? newEventId() : newEventIdAt(wallClockMs() + Math.max(0, delayMs));
 }
 
 function aggregateIdOf(event: object, definition: EventDefinition): string {

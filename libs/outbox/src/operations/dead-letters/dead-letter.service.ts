@@ -314,7 +314,7 @@ export class DeadLetterService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
-    const delayMs = wholeNumber('delayMs', options.delayMs, 0, 0, NO_LIMIT);
+    const delayMs = Math.max(0, wholeNumber('delayMs', options.delayMs, 0, -NO_LIMIT, NO_LIMIT));
     const repeats = await this.describeRepeats(checked, options);
     if (repeats !== undefined) {
       throw new ConfigurationError(

@@ -155,12 +155,12 @@ function backOff(
 ): Settlement {
   try {
     const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
-    if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {
-      return { kind: 'retry', delayMs: Math.max(chosen, retryAfterMs), error };
+    if (Number.isFinite(chosen) && chosen <= LONGEST_BACKOFF_MS) {
+      return { kind: 'retry', delayMs: Math.max(chosen, retryAfterMs, 0), error };
     }
     // Prevent an unhandled rejection if `backoff` is an async function.
     Promise.resolve(chosen).catch(() => undefined);
-    const problem = `"backoff" must return a number from 0 to ${LONGEST_BACKOFF_MS}.`;
+    const problem = `"backoff" must return a number up to ${LONGEST_BACKOFF_MS}.`;
     return { kind: 'retry', delayMs, error: `${error} (${problem})` };
   } catch (thrown) {
     const text = `${error} ("backoff" threw: ${describeError(thrown)})`;
