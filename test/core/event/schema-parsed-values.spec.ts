@@ -104,6 +104,24 @@ describe('an emit whose value a transform would change', () => {
       size: 1n,
     });
   });
+
+  it.each<[string, (text: string) => string]>([
+    ['toLowerCase()', (text) => text.toLowerCase()],
+    ['toUpperCase()', (text) => text.toUpperCase()],
+    ...['tr', 'lt', 'el'].flatMap((locale): [string, (text: string) => string][] => [
+      [`toLocaleLowerCase('${locale}')`, (text) => text.toLocaleLowerCase(locale)],
+      [`toLocaleUpperCase('${locale}')`, (text) => text.toLocaleUpperCase(locale)],
+    ]),
+  ])('is accepted if the transform is %s, for any letter in a value or a key', async (_, convert) => {
+    const all = Array.from({ length: 0x20000 }, (_, code) => String.fromCodePoint(code));
+    const letters = all.filter((letter) => convert(letter) !== letter).join(' ');
+    const text = z.string().transform(convert);
+    const schema = z.object({ id: z.string(), name: text, counts: z.record(text, z.number()) });
+    const { emit } = await listen(eventWith(eventSchema(schema)));
+    const name = `İstanbul ΟΔΌΣ Αθήνα ${letters}`;
+    const counts = { İzmir: 1, STRAẞE: 2, Pâte: 3, Pate: 4 };
+    expect(await emit({ id: '7', name, counts })).toMatchObject({ name: convert(name) });
+  });
 });
 
 describe('a value that the schema generates', () => {

@@ -431,6 +431,7 @@ it.each<[string, object, unknown]>([
     eventWith(new Serializable(5), [Transform(({ value }) => new Serializable(value.cents))]),
     expect.objectContaining({ cents: 5 }),
   ],
+  ['a change of case', eventWith('İẞ', [Transform(({ value }) => value.toLowerCase())]), 'i\u0307ß'],
   ['a transform that does no harm twice', eventWith(' A ', [Transform(({ value }) => value.trim())]), 'A'],
   ['an excluded field', eventWith(AT, [Exclude({ toClassOnly: true })]), undefined],
   ['a toJSON() that omits a field', eventWith(AT, [], () => ({})), undefined],

@@ -205,17 +205,23 @@ describe('a sensitive value that is changed on its way to the listener', () => {
     email!: string;
   }
 
+  @OutboxEvent('user.joined', options)
+  class Uppercased extends eventSchema(
+    schema.extend({ email: z.string() }).transform((user) => ({ ...user, to: user.email.toUpperCase() })),
+  ) {}
+
   it.each<[string, ...Required<Parameters<typeof startFailing>>]>([
     ['a schema', Error, {}, Lowercased],
     ['a schema that renames it', Error, {}, Renamed],
     ['a schema that copies it', Error, {}, Copied],
+    ['a schema that copies it in upper case', Error, {}, Uppercased],
     ['@Transform', NonRetryableError, { transaction: false, ordered: true }, Decorated],
     ['the schema of a batch', DestinationUnavailableError, { batch: {} }, Lowercased],
   ])('by %s is masked in the log and the stored error', async (_title, errorClass, form, eventClass) => {
     const app = await startFailing(errorClass, form, eventClass);
     const outbox = app.get(OutboxService);
-    const events = ['Ann@Example.com', 'Bob@Example.com'].map((email) =>
-      Object.assign(new eventClass(), { email, plan: 'gold' }),
+    const events = ['Ann@Example.com', eventClass === Uppercased ? 'Weiß@Example.com' : 'Bob@Example.com'].map(
+      (email) => Object.assign(new eventClass(), { email, plan: 'gold' }),
     );
     await outbox.transaction(() => outbox.emit(events));
     await drain(app);

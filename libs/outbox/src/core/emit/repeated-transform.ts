@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { isPlainObject } from '../event/json.js';
+import { spellingOf } from '../event/spelling.js';
 import { parseTimestamp } from '../event/validation/instantiate.js';
 
 /**
@@ -18,7 +19,7 @@ export function changedPaths(input: unknown, output: unknown, path = '', found: 
   return found;
 }
 
-/** Trimming, rounding, and a change of case or of time zone do no harm twice. */
+/** Trimming, rounding, and a change of case, of accents or of time zone do no harm twice. */
 function mayChangeAgain(input: unknown, output: unknown): boolean {
   if (typeof input === 'string' && typeof output === 'string') return normalized(input) !== normalized(output);
   if (typeof input === 'number' && typeof output === 'number') return !isRounded(input, output);
@@ -33,5 +34,5 @@ function isRounded(input: number, output: number): boolean {
 }
 
 function normalized(text: string): string {
-  return parseTimestamp(text)?.toISOString() ?? text.trim().normalize().toUpperCase();
+  return parseTimestamp(text)?.toISOString() ?? spellingOf(text);
 }

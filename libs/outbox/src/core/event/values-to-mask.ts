@@ -1,6 +1,7 @@
 import { isObject } from './json.js';
 import { sensitivePaths, sensitiveValues } from './sensitive.js';
 import { marksOf } from './sensitive-marks.js';
+import { spellingOf } from './spelling.js';
 
 // An error can quote a sensitive value in any form that it has had on its way to a handler: as stored, or after an upcast, a
 // schema or `@Transform`. These forms are kept with the payload object, which every place that reports an error has.
@@ -48,9 +49,8 @@ function currentValues(payload: unknown, instance: object): string[] {
     const stored = new Set(sensitiveValues(payload, [[]]));
     const changed = sensitiveValues(instance, [[]]).filter((value) => !stored.has(value));
     const marked = sensitiveValues(instance, paths);
-    const normalize = (value: string): string => value.trim().toLowerCase();
-    const normalized = new Set(marked.map(normalize));
-    return [...marked, ...changed.filter((value) => isMoved || normalized.has(normalize(value)))];
+    const spellings = new Set(marked.map(spellingOf));
+    return [...marked, ...changed.filter((value) => isMoved || spellings.has(spellingOf(value)))];
   } catch {
     return []; // A getter that throws must not keep the handler's own error from being reported.
   }

@@ -4,6 +4,7 @@ import { logLine } from '../../support/log-text.js';
 import type { EventDefinition } from '../definition.js';
 import { isComposite, type JsonObject } from '../json.js';
 import { marksOf } from '../sensitive-marks.js';
+import { spellingOf } from '../spelling.js';
 
 /** Limits the paths that are remembered per class, because a dictionary can have new keys in every event. */
 const MOST_PATHS = 100;
@@ -49,13 +50,17 @@ export function droppedKeys(input: unknown, output: unknown, parent = '', found:
 
 /** Leaves out each key that the output has with the same value, and has only trimmed or changed in case. */
 function notRespelled(keys: readonly string[], input: JsonObject, output: JsonObject): string[] {
-  const spellingOf = (key: string): string => key.trim().toLowerCase();
-  const added = Object.keys(output).filter((key) => !Object.hasOwn(input, key));
-  const values = new Map(added.map((key) => [spellingOf(key), output[key]]));
-  // A key of the output stands for only one of the input.
-  return keys.filter(
-    (key) => !(isDeepStrictEqual(values.get(spellingOf(key)), input[key]) && values.delete(spellingOf(key))),
-  );
+  const added = new Map<string, unknown[]>();
+  for (const key of Object.keys(output)) {
+    if (!Object.hasOwn(input, key)) added.set(spellingOf(key), [...(added.get(spellingOf(key)) ?? []), output[key]]);
+  }
+  return keys.filter((key) => {
+    const values = added.get(spellingOf(key)) ?? [];
+    const index = values.findIndex((value) => isDeepStrictEqual(value, input[key]));
+    // A key of the output stands for only one of the input.
+    if (index !== -1) values.splice(index, 1);
+    return index === -1;
+  });
 }
 
 function membersByKey(output: unknown): Record<string, unknown> {
