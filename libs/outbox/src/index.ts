@@ -42,7 +42,6 @@ export {
   AggregateId,
   createEvent,
   type EventClass,
-  type EventFields,
   type EventPayload,
   type OnDead,
   OutboxEvent,
@@ -51,6 +50,7 @@ export {
 } from './core/event/definition.js';
 export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
 export { runForEvent } from './core/event/event-context.js';
+export type { EventFields } from './core/event/event-fields.js';
 export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
 export type { HandlerAttempt, ListenerAttempt } from './core/event/handlers.js';
 export { Sensitive } from './core/event/sensitive.js';

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { membersOf } from '../event/class-members.js';
-import { type DatePath, findDates, restoreDates } from '../event/date-marks.js';
+import type { DatePath } from '../event/date-marks.js';
 import type { EventDefinition } from '../event/definition.js';
 import { isComposite, isInstance, isPlainObject } from '../event/json.js';
+import { findDates, restoreDates } from '../event/restore-dates.js';
 import { refuseUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
 import { refuseUnreadableFields } from '../event/unreadable-fields.js';
 import { declaresField } from '../event/validation/declared-fields.js';

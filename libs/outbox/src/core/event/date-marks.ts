@@ -1,8 +1,3 @@
-import 'reflect-metadata';
-import { types } from 'node:util';
-import { isComposite, isInstance, isObject } from './json.js';
-import { hasValueRule } from './validation/instantiate.js';
-
 /** Field names. An array on the way stands for each of its items, unless a number selects one. */
 export type DatePath = readonly (string | number)[];
 
@@ -13,17 +8,6 @@ export interface DateMarks {
   readonly paths: readonly DatePath[];
 }
 
-interface Slot {
-  readonly holder: object;
-  readonly key: string | number;
-  readonly text: string;
-  /** Whether a rule of the field checks its value. */
-  readonly hasRule: boolean;
-}
-
-/** What `Date.prototype.toJSON()` returns. */
-const DATE_TEXT = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
-
 /** By the headers of a claimed event. The marks are no part of the envelope, so that no transport can send them. */
 const pathsByHeaders = new WeakMap<object, readonly DatePath[]>();
 
@@ -33,86 +17,4 @@ export function rememberDates(headers: object, paths: readonly DatePath[]): void
 
 export function datePathsOf(headers: object): readonly DatePath[] {
   return pathsByHeaders.get(headers) ?? [];
-}
-
-/** The paths of the dates that have come back as text. A plain object is not searched, because it keeps its JSON form. */
-export function findDates(event: object, instance: object): DatePath[] {
-  const found: DatePath[] = [];
-  // A transform can rebuild a back reference.
-  const visited = new Set<object>();
-  function visit(sent: unknown, received: unknown, path: DatePath): void {
-    if (types.isDate(sent)) {
-      if (received === sent.toJSON()) found.push(path);
-    } else if (isComposite(sent) && isComposite(received) && !visited.has(received)) {
-      visited.add(received);
-      for (const key of stepsInto(sent, received)) {
-        if (isComposite(sent[key])) visit(sent[key], received[key], [...path, key]);
-      }
-    }
-  }
-  visit(event, instance, []);
-  // One path serves a whole list, unless some of its items have a string that only looks like a date.
-  return [...byField(found)].flatMap(([names, paths]) => {
-    const shared: DatePath = JSON.parse(names);
-    return slotsAt(instance, shared).length === paths.length ? [shared] : paths;
-  });
-}
-
-function stepsInto(sent: object, received: object): DatePath {
-  if (Array.isArray(sent)) return Array.isArray(received) && sent.length === received.length ? [...sent.keys()] : [];
-  if (!isInstance(sent) && !isInstance(received)) return [];
-  return Object.keys(sent).filter((key) => Object.hasOwn(received, key));
-}
-
-/** Turns the timestamps at these paths into Dates, and returns the instance. Any other value stays, and so does a field that is declared as a string. */
-export function restoreDates(instance: object, paths: readonly DatePath[]): object {
-  setDates(paths.flatMap((path) => slotsAt(instance, path)));
-  return instance;
-}
-
-/**
- * Like `restoreDates`, for a valid instance of a class that may differ from the emitted one. A field whose rules reject a Date
- * keeps its text.
- */
-export async function restoreValidDates(
-  instance: object,
-  paths: readonly DatePath[],
-  isValid: () => Promise<boolean>,
-): Promise<void> {
-  for (const field of byField(paths).values()) {
-    const slots = field.flatMap((path) => slotsAt(instance, path));
-    setDates(slots);
-    // A custom rule that expects a string can throw.
-    if (!slots.some(({ hasRule }) => hasRule) || (await isValid().catch(() => false))) continue;
-    for (const { holder, key, text } of slots) Reflect.set(holder, key, text);
-  }
-}
-
-function setDates(slots: readonly Slot[]): void {
-  for (const { holder, key, text } of slots) {
-    if (Reflect.getMetadata('design:type', holder, String(key)) !== String) Reflect.set(holder, key, new Date(text));
-  }
-}
-
-/** Groups the paths by their names, as JSON, without the numbers of items. */
-function byField(paths: readonly DatePath[]): Map<string, DatePath[]> {
-  const groups = new Map<string, DatePath[]>();
-  for (const path of paths) {
-    const names = JSON.stringify(path.filter((step) => typeof step === 'string'));
-    const group = groups.get(names) ?? [];
-    group.push(path);
-    groups.set(names, group);
-  }
-  return groups;
-}
-
-function slotsAt(holder: object, [key, ...below]: DatePath, isBelowRule = false): Slot[] {
-  if (key === undefined || !Object.hasOwn(holder, key)) return [];
-  const value: unknown = Reflect.get(holder, key);
-  const hasRule = isInstance(holder) ? hasValueRule(Object.getPrototypeOf(holder), String(key)) : isBelowRule;
-  if (Array.isArray(value) && typeof below[0] !== 'number')
-    return value.flatMap((_, index) => slotsAt(value, [index, ...below], hasRule));
-  if (isObject(value) || Array.isArray(value)) return slotsAt(value, below, hasRule);
-  const isTimestamp = below.length === 0 && typeof value === 'string' && DATE_TEXT.test(value);
-  return isTimestamp ? [{ holder, key, text: value, hasRule }] : [];
 }

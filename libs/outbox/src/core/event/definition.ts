@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, isWholeBetween, type OptionNames } from '../support/options.js';
+import type { EventFields, OnlyDeclared } from './event-fields.js';
 import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson, isObject, isPlainObject } from './json.js';
-import type { OnlyDeclared } from './only-declared.js';
 import { Sensitive } from './sensitive.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
@@ -233,9 +233,6 @@ export function AggregateId(): PropertyDecorator {
     Reflect.defineMetadata(AGGREGATE_ID, true, prototype, property);
   };
 }
-
-/** The fields of an event class, without its methods. */
-export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) => unknown ? never : K]: E[K] };
 
 /**
  * The JSON form of an event: its fields, with each `Date` as a string. As the return type of an `upcast` function, it makes a missing

@@ -1,9 +1,10 @@
 import type { EntityManager } from 'typeorm';
-import { datePathsOf, restoreDates, restoreValidDates } from '../event/date-marks.js';
+import { datePathsOf } from '../event/date-marks.js';
 import { type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
 import { describeNewerVersion, type ReceivedEvent } from '../event/envelope.js';
 import { isObject, type JsonObject } from '../event/json.js';
 import { MAX_DEPTH } from '../event/payload-json.js';
+import { restoreDates, restoreValidDates } from '../event/restore-dates.js';
 import { applySchema, describeIssues } from '../event/validation/apply-schema.js';
 import { receivesField } from '../event/validation/declared-fields.js';
 import { instantiate } from '../event/validation/instantiate.js';

@@ -1,7 +1,9 @@
-import type { EventFields } from './definition.js';
 import type { StandardSchema } from './event-schema.js';
 
-// These types are not exported: a user's declarations must inline them, because the package's entry does not name them.
+/** The fields of an event class, without its methods. */
+export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) => unknown ? never : K]: E[K] };
+
+// The next three types are not exported: a user's declarations must inline them, because the package's entry does not name them.
 
 /** The keys that would be stored. A method or `undefined` is not stored, and an index signature names no key. */
 type StoredKey<Fields> = Fields extends object
