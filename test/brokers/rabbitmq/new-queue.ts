@@ -60,7 +60,11 @@ export async function expectMoveToNewQueue(server: RabbitmqServer, sender: (type
   };
   const startReplica = async (version: Version, beforeEffect?: () => unknown) => {
     const { consumer } = await load<{ consumer: MicroserviceOptions }>(consumerCode, version);
-    const handlers = accountsController(on('order.booked'), version === 'old' ? { ordered: true } : {}, beforeEffect);
+    const handlers = accountsController(
+      on('order.booked'),
+      version === 'old' ? { ordered: 'arrival-per-process' } : {},
+      beforeEffect,
+    );
     return startConsumer(consumer, [handlers], { database: accounts.database });
   };
 
