@@ -1,11 +1,12 @@
 import { AssertionError } from 'node:assert';
 import { randomUUID } from 'node:crypto';
-import { OutboxModule, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { createEvent, OutboxEvent, OutboxModule, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import {
   clearOutbox,
   emittedEvents,
   expectEmitted,
   expectNothingEmitted,
+  RecordingOutbox,
   rollBackAfter,
 } from 'nestjs-transactional-outbox/testing';
 import { DataSource, type QueryRunner } from 'typeorm';
@@ -187,3 +188,51 @@ async function failureOf(work: Promise<unknown>): Promise<AssertionError> {
   if (!(failure instanceof AssertionError)) throw new Error(`expected an AssertionError, got ${String(failure)}`);
   return failure;
 }
+
+describe('asymmetric matchers in expectEmitted()', () => {
+  @OutboxEvent('cart.filled', { aggregate: 'cart', aggregateId: 'id' })
+  class CartFilled {
+    id!: string;
+    total!: number;
+    lines!: { sku: string; count: number }[];
+    note?: string;
+  }
+  const outbox = new RecordingOutbox();
+  beforeAll(() =>
+    outbox.emit(createEvent(CartFilled, { id: 'c-1', total: 0.1 + 0.2, lines: [{ sku: 'a', count: 2 }] })),
+  );
+
+  it.each<[string, () => object, () => object]>([
+    ['{"id":Any<Number>}', () => ({ id: expect.any(String) }), () => ({ id: expect.any(Number) })],
+    ['{"note":Anything}', () => ({ id: expect.anything() }), () => ({ note: expect.anything() })],
+    [
+      '{"id":StringNotMatching /^c-/}',
+      () => ({ id: expect.not.stringMatching(/^d-/), note: expect.not.stringContaining('x') }),
+      () => ({ id: expect.not.stringMatching(/^c-/) }),
+    ],
+    [
+      '{"total":NumberCloseTo 0.4 (2 digits)}',
+      () => ({ total: expect.closeTo(0.3) }),
+      () => ({ total: expect.closeTo(0.4) }),
+    ],
+    [
+      '{"lines":[{"sku":"a","count":Any<String>}]}',
+      () => ({ lines: [{ count: expect.any(Number) }] }),
+      () => ({ lines: [{ sku: 'a', count: expect.any(String) }] }),
+    ],
+    [
+      '{"lines":ArrayNotContaining [ObjectContaining {"sku":Any<String>}]}',
+      () => ({ lines: expect.arrayContaining([expect.objectContaining({ sku: expect.any(String) })]) }),
+      () => ({ lines: expect.not.arrayContaining([expect.objectContaining({ sku: expect.any(String) })]) }),
+    ],
+    [
+      'ObjectNotContaining {"id":"c-1"}',
+      () => expect.objectContaining({ id: 'c-1' }),
+      () => expect.not.objectContaining({ id: 'c-1' }),
+    ],
+  ])('match, or fail with %s', async (shown, matching, other) => {
+    await expectEmitted(outbox, CartFilled, matching(), { times: 1 });
+    const { message } = await failureOf(expectEmitted(outbox, CartFilled, other()));
+    expect(message).toContain(`expected at least 1 cart.filled with ${shown}, found 0.`);
+  });
+});

@@ -5,7 +5,7 @@ import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { outboxNames } from '../core/database/table-names.js';
 import { type EventClass, requireEventDefinition } from '../core/event/definition.js';
 import { refuseDefaultSchema, typeOrmSchemaOf } from '../core/schema/named-schema.js';
-import { matchesPayload } from './payload-match.js';
+import { describeExpected, matchesPayload } from './payload-match.js';
 import { type EmittedEvent, PostgresTestStore } from './test-store.js';
 import { RecordingOutbox } from './unit/recording-outbox.js';
 
@@ -38,7 +38,7 @@ export async function expectEmitted<T extends object>(
   const matching = all.filter((event) => event.type === type && matchesPayload(event.payload, payload));
   const { times } = options;
   if (times === undefined ? matching.length > 0 : matching.length === times) return matching;
-  const condition = Object.keys(payload).length === 0 ? '' : ` with ${shorten(JSON.stringify(payload))}`;
+  const condition = Object.keys(payload).length === 0 ? '' : ` with ${shorten(describeExpected(payload))}`;
   throw new AssertionError({
     message: `expected ${times ?? 'at least 1'} ${type}${condition}, found ${matching.length}. ${listed(all)}`,
     actual: all.filter((event) => event.type === type).map((event) => event.payload),
@@ -122,6 +122,7 @@ export async function emittedEvents(
 
 /**
  * The expected properties of a payload, as JSON values (a Date is a string). Objects may have extra properties, arrays
- * must match item by item, and `undefined` requires a property to be absent.
+ * must match item by item, and `undefined` requires a property to be absent. Any value may be an asymmetric matcher of
+ * Jest or Vitest.
  */
 export type PayloadMatch<T extends object> = { readonly [Property in keyof T]?: unknown };
