@@ -16,7 +16,7 @@ const PARTS = {
   cqrs: ['core'],
   operations: ['core', 'formats', 'brokers', 'wal'],
   dashboard: ['core', 'operations', 'wal'],
-  cli: ['core', 'brokers', 'operations', 'wal'],
+  cli: ['core', 'brokers', 'operations', 'wal', 'webhooks/endpoint-migration.ts', 'webhooks/tables.sql.ts'],
   // Only public entry points, as for any other user of the library, and a few checks that it shares with the core.
   webhooks: [
     'index.ts',

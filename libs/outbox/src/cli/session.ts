@@ -129,7 +129,7 @@ export class Session {
   /** @throws Failure if the tables are missing or have an incompatible version. */
   async outbox(): Promise<OutboxServices> {
     if (this.services !== undefined) return this.services;
-    if (this.config?.inbox !== undefined && this.config.outbox === undefined) throw this.onlyInbox('configuration');
+    if (this.hasOnlyInbox) throw this.onlyInbox('configuration');
     const names = this.outboxNames;
     const dataSource = await this.postgres();
     const other = await this.otherTables('outbox');
@@ -167,14 +167,17 @@ export class Session {
     );
   }
 
-  /** The schema components that the configuration uses. Without a configuration, the outbox is assumed. */
+  /** The components that the configuration uses or the database has. Without a configuration, the outbox is assumed. */
   async components(withInbox: boolean): Promise<readonly SchemaComponent[]> {
-    const { outbox, inbox } = this.config ?? {};
-    const hasOutbox = outbox !== undefined || inbox === undefined;
     return [
-      ...(hasOutbox ? [await this.outboxComponent()] : []),
-      ...(inbox !== undefined || withInbox ? [(await this.inboxDatabase()).component] : []),
+      ...(this.hasOnlyInbox ? [] : [await this.outboxComponent()]),
+      ...(withInbox || (await findComponents(this)).hasInbox ? [(await this.inboxDatabase()).component] : []),
     ];
+  }
+
+  /** True if the configuration says so. Any outbox in the database is then another application's. */
+  get hasOnlyInbox(): boolean {
+    return this.config?.inbox !== undefined && this.config.outbox === undefined;
   }
 
   private onlyInbox(place: string): Failure {
@@ -238,8 +241,8 @@ async function requireTables(
   component: SchemaComponent,
   given: ConnectionOptions,
 ): Promise<void> {
-  const flags = `${component.name === 'inbox' ? '--inbox' : ''} ${connectionFlags(given)}`.trim();
-  const { status, found, advice } = checkSchemaVersion(component, await readVersion(dataSource, component), flags);
+  const version = await readVersion(dataSource, component);
+  const { status, found, advice } = checkSchemaVersion(component, version, connectionFlags(given));
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 

@@ -5,11 +5,12 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { printable } from '../../core/support/log-text.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
 import { type DebeziumSettings, type Examined, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
-import type { Finding } from '../../operations/doctor/finding.js';
+import { type Finding, ok, problem } from '../../operations/doctor/finding.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { forSameTables } from '../command-line.js';
 import { findComponents, type Session } from '../session.js';
 import { pluralize, UsageError } from '../terminal.js';
+import { type FoundWebhookTables, findWebhookTables } from '../webhook-tables.js';
 
 const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const;
 
@@ -39,11 +40,15 @@ interface DoctorOptions {
   readonly debeziumRole?: string;
 }
 
-async function runDoctor({ session, options }: Invocation<DoctorOptions>): Promise<CommandResult> {
+async function runDoctor({ session, options, terminal }: Invocation<DoctorOptions>): Promise<CommandResult> {
   const debezium = options.debezium
     ? { slot: options.debeziumSlot, publication: options.debeziumPublication, role: options.debeziumRole }
     : undefined;
-  const findings = (await findingsOf(session, debezium)).map((finding) =>
+  const found = [
+    ...(await findingsOf(session, debezium)),
+    ...webhookFindings(await findWebhookTables(session, terminal)),
+  ];
+  const findings = found.map((finding) =>
     finding.advice === undefined ? finding : { ...finding, advice: forSameTables(finding.advice, options) },
   );
   const hasProblem = findings.some(({ status }) => status === 'problem');
@@ -100,6 +105,15 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     ),
     ...(hasUnconfiguredInbox ? await examineInboxTables(await unconfiguredInbox(session)) : []),
   ];
+}
+
+function webhookFindings(tables: FoundWebhookTables | undefined): Finding[] {
+  if (tables === undefined) return [];
+  const subject = `the webhook tables in schema ${tables.schema}`;
+  const result = tables.isOutdated
+    ? problem(`${subject} have a pending migration`, 'Run `outbox migrate`, or the migrations of the DataSource.')
+    : ok(`${subject} have the columns that this library needs`);
+  return [{ check: 'webhook tables', ...result }];
 }
 
 async function unconfiguredInbox(session: Session): Promise<Examined> {

@@ -1,4 +1,4 @@
-import { latestVersion, type SchemaComponent } from '../../core/schema/component.js';
+import { latestVersion } from '../../core/schema/component.js';
 import { inboxSchemaSql } from '../../core/schema/inbox-schema.js';
 import { migrate, pendingSteps, readVersion } from '../../core/schema/migrate.js';
 import { outboxSchemaSql } from '../../core/schema/outbox-schema.js';
@@ -6,21 +6,25 @@ import { withChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
 import { UsageError } from '../terminal.js';
+import { findWebhookTables } from '../webhook-tables.js';
 
 interface MigrateOptions extends ChangeOptions {
   readonly inbox?: boolean;
 }
 
 interface Pending {
-  readonly component: SchemaComponent;
-  readonly version: number;
+  readonly name: string;
+  readonly schema: string;
+  readonly from: number;
+  readonly to: number;
   readonly steps: readonly string[];
+  apply(): Promise<void>;
 }
 
 export function addMigrate(cli: CommandContext): void {
   withChange(addCommand(cli, cli.program, 'migrate', 'apply pending migrations', applyMigrations)).option(
     '--inbox',
-    'include the inbox even if it is not configured',
+    'also create the inbox',
   );
 }
 
@@ -30,28 +34,33 @@ async function applyMigrations({ session, options, terminal }: Invocation<Migrat
   for (const component of await session.components(options.inbox === true)) {
     const { version } = await readVersion(dataSource, component);
     const steps = (await pendingSteps(dataSource, component)).map(({ version: to, name }) => `${to} ${name}`);
-    pending.push({ component, version, steps });
+    const apply = (): Promise<void> => migrate(dataSource, component, (line) => terminal.log(line));
+    pending.push({
+      name: component.name,
+      schema: component.schema,
+      from: version,
+      to: latestVersion(component),
+      steps,
+      apply,
+    });
   }
+  const webhooks = await findWebhookTables(session, terminal);
+  if (webhooks !== undefined) pending.push({ name: 'webhook', ...webhooks });
   const outdated = pending.filter(({ steps }) => steps.length > 0);
-  const data = { components: pending.map(toJsonEntry) };
+  const data = { components: pending.map(({ name, schema, from, to, steps }) => ({ name, schema, from, to, steps })) };
   if (outdated.length === 0) return { data, text: 'The tables are up to date.' };
   const summary = outdated.map(
-    ({ component, steps }) =>
-      `Apply to the ${component.name} tables in schema ${component.schema}: ${steps.join(', ')}.`,
+    ({ name, schema, steps }) => `Apply to the ${name} tables in schema ${schema}: ${steps.join(', ')}.`,
   );
   return runConfirmed({ summary: summary.join('\n'), data }, options, terminal, async () => {
-    for (const { component } of outdated) await migrate(dataSource, component, (line) => terminal.log(line));
+    for (const { apply } of outdated) await apply();
     return { data, text: outdated.map(formatMigrated).join('\n') };
   });
 }
 
-function toJsonEntry({ component, version, steps }: Pending): object {
-  return { name: component.name, schema: component.schema, from: version, to: latestVersion(component), steps };
-}
-
-function formatMigrated({ component, version }: Pending): string {
-  if (version === latestVersion(component)) return `The indexes of the ${component.name} tables were completed.`;
-  return `The ${component.name} tables were migrated from version ${version} to ${latestVersion(component)}.`;
+function formatMigrated({ name, from, to }: Pending): string {
+  if (from === to) return `The indexes of the ${name} tables were completed.`;
+  return `The ${name} tables were migrated from version ${from} to ${to}.`;
 }
 
 interface SqlOptions {

@@ -43,15 +43,16 @@ const inboxSchemaCheck: Check = {
     inbox && checkSchemaVersion(inbox.component, await versionOf(inbox.component)),
 };
 
-/** @param flags what `outbox migrate` needs to reach these tables. */
+/** @param connectionFlags what `outbox migrate` needs to reach the database. */
 export function checkSchemaVersion(
   component: SchemaComponent,
   { version, compatibleFrom }: SchemaVersion,
-  flags = component.name === 'inbox' ? '--inbox' : '',
+  connectionFlags = '',
 ): CheckResult {
   const known = latestVersion(component);
   const have = `the ${component.name} tables in schema ${component.schema} have version ${version}`;
   if (version === known) return ok(`${have}, which is what this library needs`);
+  const flags = `${component.name === 'inbox' && version === 0 ? '--inbox' : ''} ${connectionFlags}`.trim();
   const migrate = `Run \`outbox migrate\`${flags && ` with \`${flags}\``}, or the migrations of the DataSource.`;
   if (version === 0) return problem(`the ${component.name} tables in schema ${component.schema} are missing`, migrate);
   if (version < known) return problem(`${have}, this library needs ${known}`, migrate);
@@ -205,8 +206,8 @@ export async function checkAtStart(
 
 /** The checks that need none of the inbox's options, for tables that were found without a configuration. */
 export async function examineInboxTables(examined: Examined): Promise<readonly Finding[]> {
-  const findings = await examine(examined, [...PRIVACY_CHECKS, tableStateCheck, holdCheck]);
-  return findings.filter(({ status }) => status !== 'ok');
+  const findings = await examine(examined, [...PRIVACY_CHECKS, indexesCheck, tableStateCheck, holdCheck]);
+  return [...(await examine(examined, [inboxSchemaCheck])), ...findings.filter(({ status }) => status !== 'ok')];
 }
 
 /** The startup checks of an inbox. They only warn. */
