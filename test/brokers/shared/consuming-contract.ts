@@ -104,6 +104,17 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       expect([...held, ...others].sort()).toEqual([1, 2, 3, 4, 5]);
     });
 
+    it('redelivers if the requested time has passed', async () => {
+      const requests: Promise<void>[] = [];
+      await publish(1);
+      await consume(create(), async (_, context) => {
+        requests.push(requests.length === 0 ? context.deliverAgain(-5000) : context.accept());
+        await requests.at(-1);
+      });
+      await expect.poll(() => requests, PATIENT).toHaveLength(2);
+      await expect(Promise.all(requests)).resolves.toHaveLength(2);
+    });
+
     it('redelivers after the requested delay, and stays within its concurrency', async () => {
       const firstCalls = new Map<unknown, number>();
       const delays: number[] = [];

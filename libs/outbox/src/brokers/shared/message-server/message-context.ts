@@ -98,6 +98,6 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   async deliverAgain(delayMs: number): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
-    await this.settlement.deliverAgain(delayMs);
+    await this.settlement.deliverAgain(Math.max(0, delayMs));
   }
 }
