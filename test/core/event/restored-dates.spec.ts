@@ -14,6 +14,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { drain, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { useApplications } from '../listeners/listener-app.js';
@@ -94,6 +95,7 @@ describe('a Date that its class does not declare', () => {
     ['a string that may be null', [IsOptional(), IsString()], AT, TEXT],
     ['a list of strings', [IsArray(), IsDateString({}, { each: true })], [AT, AT], [TEXT, TEXT]],
     ['a custom rule that needs a string', [IsTimestamp], AT, TEXT],
+    ['a string or a list of them, by @Type()', [Type(() => String)], [AT, AT], [TEXT, TEXT]],
     ['any list', [IsArray()], [AT, TEXT], [AT, TEXT]],
     ['a string or a date', [isText, IsString()], AT, AT],
   ])('follows the rules of a listener whose field is %s', async (_, rules, other, expected) => {
@@ -101,6 +103,29 @@ describe('a Date that its class does not declare', () => {
     class Signup {}
     for (const rule of rules) rule(Signup.prototype, 'other');
     expect(await receiveAs(new Signup(), other)).toEqual({ id: '1', trialEndsAt: AT, other: expected });
+  });
+
+  it('reaches both fields of a rule that compares them', async () => {
+    const IsSameAs = (key: string) =>
+      ValidateBy({ name: 'isSameAs', validator: { validate: (at, args) => at <= Object(args?.object)[key] } });
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class Signup {}
+    IsSameAs('other')(Signup.prototype, 'trialEndsAt');
+    IsSameAs('trialEndsAt')(Signup.prototype, 'other');
+    expect(await receiveAs(new Signup(), AT)).toEqual({ id: '1', trialEndsAt: AT, other: AT });
+  });
+
+  it.each([
+    ['zod', z.object({ id: z.string(), trialEndsAt: z.iso.datetime().nullable(), other: z.array(z.string()) })],
+    [
+      'valibot',
+      v.object({ id: v.string(), trialEndsAt: v.pipe(v.string(), v.isoTimestamp()), other: v.array(v.string()) }),
+    ],
+  ])('stays a string where a schema of %s has one, with "parsed: true"', async (_, schema) => {
+    const Base: new () => object = eventSchema(schema);
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id', parsed: true })
+    class Signup extends Base {}
+    expect(await receiveAs(new Signup(), [AT])).toEqual({ id: '1', trialEndsAt: TEXT, other: [TEXT] });
   });
 
   it('follows the rules of a nested class', async () => {

@@ -1,8 +1,9 @@
-import 'reflect-metadata';
 import { types } from 'node:util';
 import type { DatePath } from './date-marks.js';
 import { isComposite, isInstance, isObject } from './json.js';
-import { hasValueRule } from './validation/instantiate.js';
+import { declaresString, hasValueRule } from './validation/instantiate.js';
+import { returnsString } from './validation/schema-shape.js';
+import { findViolations } from './validation/violations.js';
 
 interface Slot {
   readonly holder: object;
@@ -14,6 +15,7 @@ interface Slot {
 
 /** What `Date.prototype.toJSON()` returns. */
 const DATE_TEXT = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+const ITEM_NUMBER = /(?<=\.)\d+\./g;
 
 /** The paths of the dates that have come back as text. A plain object is not searched, because it keeps its JSON form. */
 export function findDates(event: object, instance: object): DatePath[] {
@@ -52,33 +54,40 @@ export function restoreDates(instance: object, paths: readonly DatePath[]): obje
 
 /**
  * Like `restoreDates`, for a valid instance of a class that may differ from the emitted one. A field whose rules reject a Date
- * keeps its text.
+ * keeps its text, and so does one that the class's schema returns as a string.
  */
-export async function restoreValidDates(
-  instance: object,
-  paths: readonly DatePath[],
-  isValid: () => Promise<boolean>,
-): Promise<void> {
-  for (const field of byField(paths).values()) {
-    const slots = field.flatMap((path) => slotsAt(instance, path));
-    setDates(slots);
-    // A custom rule that expects a string can throw.
-    if (!slots.some(({ hasRule }) => hasRule) || (await isValid().catch(() => false))) continue;
-    for (const { holder, key, text } of slots) Reflect.set(holder, key, text);
+export async function restoreValidDates(instance: object, paths: readonly DatePath[], schema: unknown): Promise<void> {
+  const fields = [...byField(paths).values()]
+    .map((field) => ({ names: namesOf(field[0] ?? []), slots: field.flatMap((path) => slotsAt(instance, path)) }))
+    .filter(({ names }) => !returnsString(schema, names));
+  // All dates are set first, because a rule can compare two of them.
+  for (const { slots } of fields) setDates(slots);
+  let unproven = fields.filter(({ slots }) => slots.some(({ hasRule }) => hasRule));
+  while (unproven.length > 0) {
+    // A custom rule that expects a string can throw, which counts against every field.
+    const violations = await findViolations(instance).catch(() => [{ path: '' }]);
+    const invalid = violations.map(({ path }) => path.replaceAll(ITEM_NUMBER, ''));
+    const rejected = unproven.filter(({ names }) => invalid.some((path) => `${names.join('.')}.`.startsWith(path)));
+    if (rejected.length === 0) return;
+    for (const { holder, key, text } of rejected.flatMap(({ slots }) => slots)) Reflect.set(holder, key, text);
+    // The violations are limited, so others may have been left out.
+    unproven = unproven.filter((field) => !rejected.includes(field));
   }
 }
 
 function setDates(slots: readonly Slot[]): void {
-  for (const { holder, key, text } of slots) {
-    if (Reflect.getMetadata('design:type', holder, String(key)) !== String) Reflect.set(holder, key, new Date(text));
-  }
+  for (const { holder, key, text } of slots) Reflect.set(holder, key, new Date(text));
+}
+
+function namesOf(path: DatePath): string[] {
+  return path.filter((step) => typeof step === 'string');
 }
 
 /** Groups the paths by their names, as JSON, without the numbers of items. */
 function byField(paths: readonly DatePath[]): Map<string, DatePath[]> {
   const groups = new Map<string, DatePath[]>();
   for (const path of paths) {
-    const names = JSON.stringify(path.filter((step) => typeof step === 'string'));
+    const names = JSON.stringify(namesOf(path));
     const group = groups.get(names) ?? [];
     group.push(path);
     groups.set(names, group);
@@ -88,6 +97,7 @@ function byField(paths: readonly DatePath[]): Map<string, DatePath[]> {
 
 function slotsAt(holder: object, [key, ...below]: DatePath, isBelowRule = false): Slot[] {
   if (key === undefined || !Object.hasOwn(holder, key)) return [];
+  if (isInstance(holder) && declaresString(holder, String(key))) return [];
   const value: unknown = Reflect.get(holder, key);
   const hasRule = isInstance(holder) ? hasValueRule(Object.getPrototypeOf(holder), String(key)) : isBelowRule;
   if (Array.isArray(value) && typeof below[0] !== 'number')

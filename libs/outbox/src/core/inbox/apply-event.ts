@@ -144,8 +144,7 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   const { instance, complete } = converting(definition, () => instantiate(eventClass, fields));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
-  if (dates.length > 0)
-    await restoreValidDates(instance, dates, async () => (await findViolations(instance)).length === 0);
+  if (dates.length > 0) await restoreValidDates(instance, dates, schema);
   return trackInstance(event.payload, complete());
 }
 

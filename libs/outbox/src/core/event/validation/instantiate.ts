@@ -265,6 +265,14 @@ function declaresDate(prototype: object, property: string): boolean {
   return Reflect.getMetadata('design:type', prototype, property)?.name === 'Date' && !hasValueRule(prototype, property);
 }
 
+/** Whether the property's type, or that of its items, is declared as a string. */
+export function declaresString(instance: object, property: string): boolean {
+  if (Reflect.getMetadata('design:type', instance, property) === String) return true;
+  const declared = defaultMetadataStorage.findTypeMetadata(instance.constructor, property);
+  // A function with a parameter chooses the type for each value.
+  return declared?.typeFunction?.length === 0 && declared.typeFunction() === String;
+}
+
 /** Whether a class-validator rule of the property checks more than its presence. */
 export function hasValueRule(prototype: object, property: string): boolean {
   return (rulesOf(prototype).get(property) ?? []).some((rule) => !PRESENCE_RULES.includes(rule));

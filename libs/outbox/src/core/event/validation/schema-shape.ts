@@ -2,7 +2,7 @@ import { isObject, isPlainObject, memberAt } from '../json.js';
 
 /** What a schema takes or returns, as far as that can be seen without running it. Members, items and options are schemas. */
 export type Shape =
-  | { readonly kind: 'date' | 'unknown' }
+  | { readonly kind: 'date' | 'string' | 'unknown' }
   | { readonly kind: 'array'; readonly items: unknown }
   | { readonly kind: 'collection'; memberAt(key: string): unknown }
   | { readonly kind: 'lazy'; resolve(value: unknown): unknown }
@@ -12,6 +12,7 @@ export type Shape =
 export type Side = 'input' | 'output';
 
 const DATE: Shape = { kind: 'date' };
+const STRING: Shape = { kind: 'string' };
 const UNKNOWN: Shape = { kind: 'unknown' };
 /** The transformations of valibot that change only the TypeScript type. */
 const TYPE_ONLY = ['brand', 'flavor', 'readonly'];
@@ -68,6 +69,15 @@ export function mayHavePath(schema: unknown, path: readonly string[], side: Side
   return member === undefined ? shape.allowsOtherKeys : mayHavePath(member, below, side);
 }
 
+/** Whether the schema's output certainly has a string at this path. An array on the way stands for its items. */
+export function returnsString(schema: unknown, path: readonly string[]): boolean {
+  const shape = shapeOf(schema, 'output');
+  if (shape.kind === 'array') return returnsString(shape.items, path);
+  const [key, ...below] = path;
+  if (key === undefined) return shape.kind === 'string';
+  return shape.kind === 'object' && returnsString(memberAt(shape.members, key), below);
+}
+
 /** Whether the schema, or every option of a union that allows the key, has it as a member. */
 export function declaresKey(schema: unknown, key: string, side: Side): boolean {
   const shape = shapeOf(schema, side);
@@ -90,6 +100,8 @@ function zod4Shape(definition: unknown, side: Side): Shape {
   switch (at('type')) {
     case 'date':
       return DATE;
+    case 'string':
+      return STRING;
     case 'array':
       return { kind: 'array', items: at('element') };
     case 'object': {
@@ -115,6 +127,8 @@ function zod3Shape(schema: unknown, side: Side): Shape {
   switch (at('typeName')) {
     case 'ZodDate':
       return DATE;
+    case 'ZodString':
+      return STRING;
     case 'ZodArray':
       return { kind: 'array', items: at('type') };
     case 'ZodObject': {
@@ -154,6 +168,8 @@ function valibotShape(schema: unknown, side: Side): Shape {
   switch (at('type')) {
     case 'date':
       return DATE;
+    case 'string':
+      return STRING;
     case 'array':
       return { kind: 'array', items: at('item') };
     case 'object':
