@@ -59,6 +59,16 @@ export async function openRabbitmq(routingKey?: () => string, encode?: EventEnco
   };
 }
 
+/** Declares a RabbitMQ queue again, without its argument. */
+export async function withoutArgument<
+  Opened extends Pick<Awaited<ReturnType<typeof openRabbitmq>>, 'channel' | 'place'>,
+>(queue: Opened): Promise<Opened> {
+  await queue.channel.deleteQueue(queue.place);
+  await queue.channel.assertQueue(queue.place);
+  await queue.channel.bindQueue(queue.place, queue.place, '#');
+  return queue;
+}
+
 export async function openGolevelup() {
   const queue = await openRabbitmq();
   const subscribe = (options = {}) =>

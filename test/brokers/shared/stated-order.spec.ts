@@ -9,7 +9,7 @@ import { startLocalFauxqs } from '../../support/fauxqs.js';
 import { OrderNoted } from '../../support/outbox-app.js';
 import { accountsController, Booked, openAccounts } from '../rabbitmq/accounts.js';
 import { controller, inboxController, on, publish, type Queue, startConsumer } from '../settlement/consumer.js';
-import { openGolevelup, openRabbitmq, openRedis, openSqs } from '../settlement/queues.js';
+import { openGolevelup, openRabbitmq, openRedis, openSqs, withoutArgument } from '../settlement/queues.js';
 import { closedAfterTest, SQS_ACCOUNT } from './server-harness.js';
 
 @OutboxEvent('order.placed', { aggregate: 'order', ordered: false })
@@ -22,16 +22,6 @@ const BY_ARRIVAL = { ordered: 'arrival-per-process' } as const;
 const SOURCE = { read: () => ({ id: 'e1', type: 'order.placed', payload: {} }) };
 const REFUSAL =
   /^shipping\.handle can get ordered events .* To keep the order.* "ordered: false" .* "ordered: 'arrival-per-process'"/;
-
-/** Declares the helper's queue again, without its argument. */
-async function withoutArgument<Opened extends Pick<Awaited<ReturnType<typeof openRabbitmq>>, 'channel' | 'place'>>(
-  queue: Opened,
-): Promise<Opened> {
-  await queue.channel.deleteQueue(queue.place);
-  await queue.channel.assertQueue(queue.place);
-  await queue.channel.bindQueue(queue.place, queue.place, '#');
-  return queue;
-}
 
 async function openOrdinaryRabbitmq() {
   const queue = await withoutArgument(await openRabbitmq());

@@ -1,13 +1,16 @@
 import { setMaxListeners } from 'node:events';
-import { HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
+import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { finishCancelRequests } from '../database/finish-cancel-requests.js';
 import { UnfinishedWork } from '../support/background.js';
 import { InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs } from '../support/timing.js';
+import { monotonicMs, waitFor } from '../support/timing.js';
 import type { HandlerFailure } from './failure.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
+
+/** Bounds the wait for other modules, in case one of them waits for the message that is being held. */
+const LONGEST_HOLD_MS = 15_000;
 
 /**
  * The inbox's part in the application's shutdown.
@@ -15,18 +18,19 @@ import type { ResolvedInboxOptions } from './inbox-options.js';
  * Running: handlers start, and their failures count.
  * Stopping, from `stop()` on: a broker message that can be redelivered starts no handler, and no failure costs an attempt.
  */
-export class InboxShutdown implements OnApplicationShutdown {
+export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationShutdown {
   /** Broker handlers and hooks that are running. */
   readonly unfinished = new UnfinishedWork();
   private readonly logger = new Logger('Inbox');
   private readonly stopping = new AbortController();
+  private readonly modulesDestroyed = new AbortController();
   private readonly signalsAfterGrace = new WeakMap<AbortSignal, AbortSignal>();
 
   constructor(
     private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>,
     private readonly dataSource?: DataSource,
   ) {
-    setMaxListeners(0, this.stopping.signal); // each waiting message listens
+    setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal); // each waiting message listens
   }
 
   /** Aborts when shutdown begins. */
@@ -60,9 +64,18 @@ export class InboxShutdown implements OnApplicationShutdown {
     if (this.dataSource) await finishCancelRequests(this.dataSource, deadlineMs - monotonicMs());
   }
 
+  beforeApplicationShutdown(): void {
+    this.modulesDestroyed.abort();
+  }
+
   /** Waits again, because messages of a broker that cannot redeliver still start handlers and hooks during shutdown. */
   onApplicationShutdown(): Promise<void> {
     return this.stop();
+  }
+
+  /** Resolves when every module has run its `onModuleDestroy`, after which broker connections close. */
+  untilModulesAreDestroyed(): Promise<void> {
+    return waitFor(LONGEST_HOLD_MS, this.modulesDestroyed.signal);
   }
 
   /**

@@ -1,10 +1,18 @@
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
+import { deferCancel } from './defer-cancel.js';
 import { type Channel, InboxChannel, SETTLED } from './inbox-channel.js';
 
-/** For each channel of Nest's server, a signal that aborts when it closes or is about to, which returns its messages to the queue. */
-const CLOSED = new WeakMap<Channel, AbortSignal>();
+interface ChannelEnd {
+  /** Aborts when a shutdown has left the end of the consumer to the close of the channel. */
+  readonly closing: AbortSignal;
+  /** Also aborts when the channel closes, which returns its messages to the queue. */
+  readonly revoked: AbortSignal;
+}
+
+/** For each channel of Nest's server. */
+const ENDS = new WeakMap<Channel, ChannelEnd>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
 
@@ -20,6 +28,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** False if a subclass of the server has acknowledged the message before it chose a handler. */
   readonly redelivers: boolean;
   readonly canWait = true;
+  readonly closing: AbortSignal | undefined;
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
   private readonly channel: Channel;
@@ -29,7 +38,9 @@ export class RabbitmqMessage implements BrokerMessage {
     this.message = context.getMessage();
     this.channel = context.getChannelRef();
     this.redelivers = !SETTLED.has(this.message.fields);
-    this.revoked = CLOSED.get(this.channel);
+    const end = ENDS.get(this.channel);
+    this.closing = end?.closing;
+    this.revoked = end?.revoked;
   }
 
   get mayHaveRunBefore(): boolean {
@@ -94,11 +105,27 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 }
 
-/** Prepares a new channel for the inbox's messages. Once the result aborts, as it does when the channel closes, none of them starts. */
-export function prepareChannel(channel: Channel, health: ConsumerHealth, prefetchCount: number): AbortController {
+/**
+ * Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes, or is about to.
+ *
+ * @param defersCancel whether a cancel of the queue's consumer is left to the close of the channel.
+ */
+export function prepareChannel(
+  channel: Channel,
+  health: ConsumerHealth,
+  prefetchCount: number,
+  defersCancel: (queue: string) => boolean,
+): AbortSignal {
   InboxChannel.of(channel, health, prefetchCount);
-  const closed = new AbortController();
-  CLOSED.set(channel, closed.signal);
-  channel.on('close', () => closed.abort());
-  return closed;
+  const [closing, revoked] = [new AbortController(), new AbortController()];
+  ENDS.set(channel, { closing: closing.signal, revoked: revoked.signal });
+  channel.on('close', () => revoked.abort());
+  deferCancel(channel, (queue) => {
+    if (!defersCancel(queue)) return false;
+    // A standalone microservice closes its server before the inbox stops, and no further handler may start.
+    closing.abort();
+    revoked.abort();
+    return true;
+  });
+  return revoked.signal;
 }

@@ -4,7 +4,6 @@ import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
 import type { UnorderedQueue } from '../../shared/unordered-queue.js';
-import { deferCancel } from './defer-cancel.js';
 import type { Channel } from './inbox-channel.js';
 import { findUnorderedDeclaration, type QueueDeclaration } from './queue-declaration.js';
 import { prepareChannel } from './rabbitmq-message.js';
@@ -50,15 +49,10 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
     const [{ health, shutdown } = guarded.firstHandler().inbox] = guarded.inboxes;
-    const ending = prepareChannel(channel, health, Number(server.options.prefetchCount));
-    const closed = ending.signal;
     isClosing = false;
-    deferCancel(channel, (queue) => {
-      const defers = (isClosing || shutdown.signal.aborted) && queue === server.queue && !findUnorderedQueue(server);
-      // A standalone microservice closes its server before the inbox stops.
-      if (defers) ending.abort();
-      return defers;
-    });
+    const defersCancel = (queue: string): boolean =>
+      (isClosing || shutdown.signal.aborted) && queue === server.queue && mayKeepOrder(server, guarded);
+    const closed = prepareChannel(channel, health, Number(server.options.prefetchCount), defersCancel);
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;
@@ -90,6 +84,11 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
       return undefined;
     }
   });
+}
+
+/** Whether an inbox handler needs the order, and the queue may have a single active consumer. */
+function mayKeepOrder(server: SubscribingServer, guarded: GuardedServer): boolean {
+  return !findUnorderedQueue(server) && guarded.handlersFor().some(({ ordered }) => ordered !== false);
 }
 
 export function findUnorderedQueue(server: SubscribingServer): UnorderedQueue | undefined {

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
@@ -5,14 +6,14 @@ import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { GOLEVELUP_PARAMETERS } from '../../../core/inbox/nest/handler-caller.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { DeliveryError } from '../../../core/support/errors.js';
-import { pause, waitFor } from '../../../core/support/timing.js';
+import { pause, untilAborted, waitFor } from '../../../core/support/timing.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import { AggregateQueues } from '../../shared/aggregate-queues.js';
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
 import { type NoteSkip, RetryLoop } from '../../shared/retry-loop.js';
 import { SkippedTypes } from '../../shared/routing/skipped-types.js';
 import type { InboxChannel } from '../consumer/inbox-channel.js';
-import { connectionsOf, mayKeepOrder } from './subscriber-settings.js';
+import { connectionsOf, orderedQueuesOf } from './subscriber-settings.js';
 import { SubscriptionWatch } from './subscription-watch.js';
 
 /** The type of golevelup's execution contexts, and its position among the arguments of `create()`. */
@@ -33,6 +34,8 @@ export function attachToGolevelup(
   /** By consumer. Each handler has its own subscription, so consumers do not wait for each other. */
   const queuesOf = new Map<string, AggregateQueues>();
   const subscribers = new Set<unknown>();
+  /** The queues whose standby must wait until the channel closes. */
+  const orderedQueues = new Set<string>();
   const watches: SubscriptionWatch[] = [];
 
   wrapRequiredMethod(creator, 'create', (create) => (...args) => {
@@ -48,25 +51,29 @@ export function attachToGolevelup(
     queuesOf.set(handler.consumer, queues);
     const skipped = new SkippedTypes();
     const noteSkip: NoteSkip = (type, source) => skipped.note(type, `${source}, subscription of ${handler.where}`);
+    const { health, shutdown } = handler.inbox;
+    const connections = connectionsOf(modules); // They exist by the time that golevelup builds its first handler.
+    const ordered = handler.ordered === false ? [] : connections.flatMap((one) => orderedQueuesOf(method, one));
+    for (const queue of ordered) orderedQueues.add(queue);
+    const graceEnded = shutdown.afterGrace(shutdown.signal);
+    setMaxListeners(0, graceEnded); // each message listens
     const subscriber = async (data: unknown, amqpMessage: AmqpMessage, ...others: unknown[]): Promise<void> => {
-      const [channel] = watches.flatMap((watch) => watch.channelsOf(amqpMessage, handler.inbox.health));
-      const message = new GolevelupMessage(amqpMessage, channel, handler.inbox.shutdown);
+      const [channel] = watches.flatMap((watch) => watch.channelsOf(amqpMessage, health));
+      const returnsOnClose = ordered.length > 0 && channel !== undefined;
+      const message = new GolevelupMessage(amqpMessage, channel, shutdown, { returnsOnClose });
       const loop = new RetryLoop(message, [handler], queues, noteSkip);
       attachMessages(amqpMessage, loop.messages);
       // The result is dropped, because golevelup would settle the message according to an interceptor's `Nack`.
-      await loop
-        .run(data, (input) => callHandler(input, amqpMessage, ...others))
-        .finally(() => message.isKept || channel?.release(amqpMessage));
+      const running = loop.run(data, (input) => callHandler(input, amqpMessage, ...others));
+      // golevelup would wait for a handler without a limit, and so would the standby.
+      const ending = returnsOnClose ? untilAborted(running, graceEnded, () => message.handOver()) : running;
+      await ending.finally(() => message.isKept || channel?.release(amqpMessage));
       if (!message.isAccepted && !message.isKept)
         throw new DeliveryError('The inbox has not processed the message, so it returns to its queue.');
     };
-    // The connections exist by the time that golevelup builds its first handler.
-    for (const connection of subscribers.size === 0 ? connectionsOf(modules) : []) {
-      const watch = new SubscriptionWatch(
-        connection,
-        subscribers,
-        (queue) => handlers.inbox.shutdown.signal.aborted && mayKeepOrder(queue, methods, connection),
-      );
+    for (const connection of subscribers.size === 0 ? connections : []) {
+      const defersCancel = (queue: string): boolean => shutdown.signal.aborted && orderedQueues.has(queue);
+      const watch = new SubscriptionWatch(connection, subscribers, defersCancel);
       watches.push(watch);
       handlers.inbox.health.watch(`RabbitMQ connection "${connection.configuration.name}"`, () => watch.state);
     }
@@ -75,7 +82,7 @@ export function attachToGolevelup(
   });
 }
 
-/** Prevents a tight redelivery loop during shutdown, for a message whose channel is unknown. */
+/** Prevents a tight redelivery loop during shutdown. The shutdown waits for this delay. */
 const HOLD_WHILE_STOPPING_MS = 1000;
 
 /**
@@ -94,6 +101,7 @@ class GolevelupMessage implements BrokerMessage {
     private readonly message: AmqpMessage,
     private readonly channel: InboxChannel | undefined,
     private readonly shutdown: InboxShutdown,
+    private readonly options: { readonly returnsOnClose: boolean },
   ) {}
 
   get mayHaveRunBefore(): boolean {
@@ -129,9 +137,11 @@ class GolevelupMessage implements BrokerMessage {
     if (this.shutdown.signal.aborted) await this.handOver();
   }
 
-  /** A nack would redeliver the message to this process, behind later ones, and use up its deliveries. */
+  /** Waits until the consumer ends. A message requeued earlier would come back, behind later ones, and use up deliveries. */
   async handOver(): Promise<void> {
-    this.isKept = this.channel !== undefined;
-    if (!this.isKept) await pause(HOLD_WHILE_STOPPING_MS);
+    this.isKept = this.options.returnsOnClose;
+    if (this.isKept) return;
+    await this.shutdown.untilModulesAreDestroyed();
+    await pause(HOLD_WHILE_STOPPING_MS);
   }
 }

@@ -86,11 +86,9 @@ function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): 
   );
 }
 
-/** Whether an inbox handler consumes this queue, and it may have a single active consumer. */
-export function mayKeepOrder(queue: string, methods: readonly HandlerMethod[], connection: AmqpConnection): boolean {
-  return methods
-    .flatMap((one) => queuesOf(one, connection))
-    .some(({ name, unordered }) => name === queue && !unordered);
+/** The queues of a method that may have a single active consumer. */
+export function orderedQueuesOf(method: HandlerMethod, connection: AmqpConnection): string[] {
+  return queuesOf(method, connection).flatMap(({ name, unordered }) => (unordered ? [] : name));
 }
 
 /** The named queues that golevelup consumes for a method. Streams are omitted, because each consumer reads all of a stream. */

@@ -65,7 +65,10 @@ export class SubscriptionWatch {
     return reasons.length === 0 ? { state: 'up' } : { state: 'down', reason: reasons.join('; ') };
   }
 
-  /** The channels that can have delivered the message. There are several if the application reuses a consumer tag. */
+  /**
+   * The channels that can have delivered the message. There are several if the application reuses a consumer tag. Each is
+   * wrapped here, so a reservation on one of them also holds on the others.
+   */
   channelsOf({ fields: { consumerTag = '' } }: AmqpMessage, health: ConsumerHealth): InboxChannel[] {
     return [...this.openChannels]
       .filter(([channel]) => channel.consumers?.has?.(consumerTag))
