@@ -92,6 +92,7 @@ describe('in a Fastify application from NestFactory', () => {
 describe.each([
   ['Express', ExpressAdapter, () => express.Router()],
   ['NodeAdapter', NodeAdapter, () => new NodeRouter(() => undefined)],
+  ["NodeAdapter with Express's routers", NodeAdapter, () => express.Router()],
 ] as const)('on %s, middleware that is added before enableInboxRoutes()', (_, Adapter, createRouter) => {
   const startWith = (prepare: Setup['prepare']) => start({ adapter: new Adapter(), prepare });
   const failingRouter = () => Object(createRouter()).use(fail, hiding);

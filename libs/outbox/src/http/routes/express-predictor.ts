@@ -35,10 +35,6 @@ export class ExpressPredictor extends RoutePredictor {
     this.stack = (express._router ?? express.router).stack;
   }
 
-  handleOf({ handle }: ExpressLayer): Handle {
-    return handle;
-  }
-
   inboxRoutesAt(request: RoutedRequest): Endpoint[] {
     return this.endpointsAt(this.inboxLayers, methodNameOf(request), request.path);
   }

@@ -62,12 +62,11 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
       hasInboxRoute = true;
       express.use(((request, response, next) =>
         bodies.readIfExpected(request, response, next)) satisfies RouteMiddleware);
-      const nameOf = (layer: Layer): string => declaredName(layer.name ?? predictor.handleOf(layer)?.name ?? '');
+      const nameOf = (layer: Layer): string => declaredName(layer.name ?? layer.handler?.name ?? '');
       moveLastBefore(stack, (layer) => layer === marker || PARSER_NAME.test(nameOf(layer)));
       // An error of earlier middleware skips that layer on its way to an error handler or the global filters.
       const atRoot = errorLayer(({ path }) => path);
       precedeErrorHandlers(
-        predictor,
         stack,
         atRoot,
         errorLayer(({ baseUrl, path }) => baseUrl + path),
@@ -93,14 +92,20 @@ function moveLastBefore(stack: Layer[], isPlace: (layer: Layer) => boolean): voi
 }
 
 /** Puts `layer` before each error handler of a router or a route, and `inRouters` before those of its mounted routers. */
-function precedeErrorHandlers(predictor: RoutePredictor, layers: Layer[], layer: Layer, inRouters: Layer): void {
+function precedeErrorHandlers(layers: Layer[], layer: Layer, inRouters: Layer): void {
   for (const one of [...layers]) {
-    const handle = predictor.handleOf(one);
+    const handle = one.handle ?? one.handler;
     // A router recognizes an error handler by its four parameters.
-    if (handle?.length === 4) layers.splice(layers.indexOf(one), 0, layer);
-    precedeErrorHandlers(predictor, one.route?.stack ?? [], layer, inRouters);
-    precedeErrorHandlers(predictor, handle?.stack ?? [], inRouters, inRouters);
+    if (handle?.length === 4) layers.splice(layers.indexOf(one), 0, inShapeOf(one, layer));
+    precedeErrorHandlers(one.route?.stack ?? [], layer, inRouters);
+    precedeErrorHandlers(handle?.stack ?? [], inRouters, inRouters);
   }
+}
+
+/** A mounted router can be of the other platform, and then needs a layer of its own kind. */
+function inShapeOf(neighbor: Layer, layer: Layer): Layer {
+  const key = neighbor.handle ? 'handle' : 'handler';
+  return layer[key] ? layer : Object.create(neighbor, { [key]: { value: layer.handle ?? layer.handler } });
 }
 
 /** Withholds a 2xx status if the request would reach an inbox route when the status is written. */

@@ -21,7 +21,6 @@ interface RouteTable {
 
 /** Middleware, or a table of the routes that were added between two pieces of middleware. */
 interface NodeLayer extends Layer {
-  readonly handler?: Handle;
   readonly table?: RouteTable;
 }
 
@@ -51,10 +50,6 @@ export class NodePredictor extends RoutePredictor {
       this.endpoints.set(handler, this.ordinaryEndpoint(args[2] as Handle, path)); // as NodeRouter declares it
       return result;
     });
-  }
-
-  handleOf({ handler }: NodeLayer): Handle | undefined {
-    return handler;
   }
 
   inboxRoutesAt(request: RoutedRequest): Endpoint[] {

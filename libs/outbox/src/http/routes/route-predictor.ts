@@ -8,8 +8,10 @@ export interface Handle {
   readonly stack?: Layer[];
 }
 
-/** An entry of a router. Only Express sets these members. */
+/** An entry of a router. NodeAdapter sets only `handler`, and Express the other members. */
 export interface Layer {
+  readonly handler?: Handle;
+  readonly handle?: Handle;
   readonly name?: string;
   readonly route?: { readonly stack: Layer[] };
 }
@@ -32,9 +34,6 @@ export abstract class RoutePredictor {
   abstract readonly stack: Layer[];
 
   constructor(private readonly filters: RouteFilters) {}
-
-  /** Undefined if the layer has no function, or belongs to another kind of router. */
-  abstract handleOf(layer: Layer): Handle | undefined;
 
   /** The inbox routes with the request's method and path, whatever their host and version. */
   abstract inboxRoutesAt(request: RoutedRequest): Endpoint[];
