@@ -207,8 +207,18 @@ describe('asymmetric matchers in expectEmitted()', () => {
     ['{"note":Anything}', () => ({ id: expect.anything() }), () => ({ note: expect.anything() })],
     [
       '{"id":StringNotMatching /^c-/}',
-      () => ({ id: expect.not.stringMatching(/^d-/), note: expect.not.stringContaining('x') }),
+      () => ({ id: expect.not.stringMatching(/^d-/) }),
       () => ({ id: expect.not.stringMatching(/^c-/) }),
+    ],
+    [
+      '{"note":StringNotContaining "x"}',
+      () => ({ id: expect.not.stringContaining('x'), note: undefined }),
+      () => ({ note: expect.not.stringContaining('x') }),
+    ],
+    [
+      '{"note":ArrayContaining []}',
+      () => ({ lines: expect.arrayContaining([]) }),
+      () => ({ note: expect.arrayContaining([]) }),
     ],
     [
       '{"total":NumberCloseTo 0.4 (2 digits)}',

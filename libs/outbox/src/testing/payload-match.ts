@@ -16,7 +16,9 @@ export function matchesPayload(actual: unknown, expected: unknown): boolean {
   if (Array.isArray(wanted) && Array.isArray(actual) && wanted.length !== actual.length) return false;
   const properties = actual as Readonly<Record<string, unknown>>;
   return Object.entries(wanted).every(([name, value]) =>
-    matchesPayload(Object.hasOwn(properties, name) ? properties[name] : undefined, value),
+    Object.hasOwn(properties, name)
+      ? matchesPayload(properties[name], value)
+      : !isMatcher(value) && asJson(value) === undefined,
   );
 }
 
