@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,24 +13,41 @@ let database: TestDatabase;
 beforeEach(async () => {
   database = await createTestDatabase();
 });
-afterEach(() => database.drop());
+const roles: string[] = [];
+afterEach(async () => {
+  for (const role of roles.splice(0)) await database.query(`drop owned by ${role} cascade; drop role ${role}`);
+  await database.drop();
+});
+
+/** Returns the URL of a new role that may create schemas and tables. */
+async function createRole(): Promise<string> {
+  const username = `owner_${randomUUID().slice(0, 8)}`;
+  const url = Object.assign(new URL(database.url), { username, password: 'secret' });
+  roles.push(username);
+  await database.query(`create role ${username} login password 'secret';
+    grant all on schema public to ${username}; grant create on database "${url.pathname.slice(1)}" to ${username}`);
+  return url.href;
+}
 
 const cli = (...args: string[]): Promise<CliResult> => outboxHere(args, { env: { DATABASE_URL: database.url } });
 
-async function runMigrations(...lists: MigrationClass[][]): Promise<void> {
+const runMigrations = (...lists: MigrationClass[][]): Promise<void> => runMigrationsAs(database.url, ...lists);
+
+async function runMigrationsAs(url: string, ...lists: MigrationClass[][]): Promise<void> {
   const dataSource = await new DataSource({
     type: 'postgres',
-    url: database.url,
+    url,
+    migrationsTableName: `migrations_${new URL(url).username}`,
     migrations: lists.flat(),
   }).initialize();
   await dataSource.runMigrations().finally(() => dataSource.destroy());
 }
 
-function configWith(options: object): string[] {
+function configWith(options: object, url = database.url): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'outbox-config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'outbox.config.mjs');
-  const dataSource = { type: 'postgres', url: database.url };
+  const dataSource = { type: 'postgres', url };
   writeFileSync(file, `export default ${JSON.stringify({ dataSource, ...options })}`);
   return ['--config', file];
 }
@@ -63,10 +81,15 @@ The webhook tables were migrated from version 1 to ${webhooks.length}.\n`,
     },
   );
 
-  it('migrate runs the last migration of the webhooks, which adds no column', async () => {
-    await runMigrations(outboxMigrations(), webhookMigrations().slice(0, 2));
-    expect((await cli('migrate', '--yes')).out).toBe('The webhook tables were migrated from version 2 to 3.\n');
-  });
+  const latest = webhookMigrations().length;
+  it.each(Array.from({ length: latest - 1 }, (_, index) => index + 1))(
+    'migrate recognizes version %i of the webhook tables',
+    async (from) => {
+      await runMigrations(outboxMigrations(), webhookMigrations().slice(0, from));
+      const { out } = await cli('migrate', '--yes');
+      expect(out).toBe(`The webhook tables were migrated from version ${from} to ${latest}.\n`);
+    },
+  );
 
   it("migrate creates neither an inbox nor webhooks, and leaves the application's own processed_events", async () => {
     await database.query('create table processed_events (event_id text)');
@@ -104,4 +127,73 @@ it("a configuration with only an inbox leaves another application's outbox and w
   const config = configWith({ inbox: {} });
   expect(await cli('migrate', '--yes', ...config)).toEqual({ code: 0, out: 'The tables are up to date.\n', err: '' });
   expect((await cli('doctor', ...config)).out).not.toMatch(/outbox tables|webhook tables/);
+});
+
+describe('with a configuration of an outbox in its own schema', () => {
+  const outbox = { schema: 'orders' };
+  const inboxVersion = async (schema: string): Promise<unknown> =>
+    (await database.query(`select version from ${schema}.outbox_schema_version where component = 'inbox'`))[0]?.version;
+
+  it("the commands use the inbox of that schema, and leave another application's in public", async () => {
+    await runMigrations(outboxMigrations(outbox), inboxMigrations(outbox).slice(0, -1), inboxMigrations().slice(0, 2));
+    const config = configWith({ outbox });
+    expect((await cli('doctor', ...config)).out).toMatch(/^PROBLEM +inbox tables.*"orders"/m);
+    expect(await cli('migrate', '--yes', ...config)).toMatchObject({ code: 0, err: '' });
+    expect((await cli('migrate', '--inbox', '--yes', ...config)).out).toBe('The tables are up to date.\n');
+    expect([await inboxVersion('orders'), await inboxVersion('public')]).toEqual([inboxMigrations().length, 2]);
+    expect(await cli('doctor', ...config)).toMatchObject({ code: 0 });
+    expect(await cli('inbox', 'parked', ...config)).toMatchObject({ code: 0 });
+  });
+
+  it('migrate and doctor pass if the role may not read the tables in public', async () => {
+    const url = await createRole();
+    await runMigrationsAs(url, outboxMigrations(outbox));
+    await runMigrations(outboxMigrations(), inboxMigrations());
+    const config = configWith({ outbox }, url);
+    expect(await cli('migrate', '--yes', ...config)).toMatchObject({ code: 0, err: '' });
+    expect(await cli('doctor', ...config)).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('an inbox in public is skipped with a warning, unless --inbox or an inbox command asks for it', async () => {
+    await runMigrations(outboxMigrations(outbox), inboxMigrations().slice(0, -1));
+    const config = configWith({ outbox });
+    const err = expect.stringContaining('an inbox in "public", which this command skips');
+    expect(await cli('migrate', '--yes', ...config)).toEqual({ code: 0, out: 'The tables are up to date.\n', err });
+    expect(await cli('doctor', ...config)).toMatchObject({ code: 0, err });
+    expect((await cli('migrate', '--inbox', '--yes', ...config)).out).toMatch(/^The inbox tables were migrated/);
+    expect([await inboxVersion('orders'), await inboxVersion('public')]).toEqual([undefined, inboxMigrations().length]);
+    expect(await cli('inbox', 'parked', ...config)).toMatchObject({ code: 0 });
+  });
+});
+
+describe("outdated tables in the outbox's schema", () => {
+  const outdated = (): MigrationClass[][] => [inboxMigrations().slice(0, -1), webhookMigrations().slice(0, 1)];
+
+  it('are skipped with a warning if they have another owner than the outbox, unless they are named', async () => {
+    const [own, other] = [await createRole(), await createRole()];
+    await runMigrationsAs(own, outboxMigrations());
+    await database.query('grant all on outbox_schema_version to public');
+    await runMigrationsAs(other, ...outdated());
+    await database.query('grant select on outbox_webhook_endpoint to public');
+
+    const err = expect.stringMatching(/inbox tables.*role owner_\w+ owns.*webhook tables.*role owner_\w+ owns/s);
+    for (const url of [own, database.url]) {
+      expect(await cli('migrate', '--yes', '--url', url)).toEqual({
+        code: 0,
+        out: 'The tables are up to date.\n',
+        err,
+      });
+      expect(await cli('doctor', '--url', url)).toMatchObject({ code: 0, err });
+    }
+    expect(await cli('doctor', ...configWith({ outbox: {}, inbox: {} }, own))).toMatchObject({ code: 1 });
+    expect((await cli('migrate', '--inbox', '--yes')).out).toMatch(/^The inbox tables were migrated.*\n$/);
+    expect((await cli('doctor', '--url', own)).err).not.toContain('inbox');
+  });
+
+  it("are a problem for doctor if they have the outbox's owner, also when it connects as another role", async () => {
+    const url = await createRole();
+    await runMigrations(outboxMigrations(), ...outdated());
+    await database.query(`grant all on all tables in schema public to ${new URL(url).username}`);
+    expect((await cli('doctor', '--url', url)).out).toMatch(/^PROBLEM +inbox tables.*^PROBLEM +webhook tables/ms);
+  });
 });

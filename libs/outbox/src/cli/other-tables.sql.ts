@@ -13,3 +13,11 @@ export const LIMIT_LOCK_WAIT_SQL = "set local lock_timeout = '1s'";
 export function readComponentsSql(table: string): string {
   return `select component from ${table} where split_part(component, ' ', 1) = $1`;
 }
+
+/**
+ * The owner of the table $1, unless it also owns the event log $2 or, if there is none, this role has its privileges.
+ * Locks nothing.
+ */
+export const OTHER_OWNER_SQL = `select t.relowner::regrole::text as owner
+from pg_class t left join pg_class e on e.oid = to_regclass($2)
+where t.oid = to_regclass($1) and not coalesce(e.relowner = t.relowner, pg_has_role(t.relowner, 'usage'))`;

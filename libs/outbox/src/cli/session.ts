@@ -8,7 +8,7 @@ import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { INBOX_OPTION_NAMES, type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
 import { InProcessTransport } from '../core/listeners/transport/in-process-transport.js';
-import type { SchemaComponent } from '../core/schema/component.js';
+import { latestVersion, type SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
 import { outboxComponent } from '../core/schema/outbox-schema.js';
 import { refuseOldServer } from '../core/schema/server-version.js';
@@ -28,6 +28,7 @@ import type { LoadedConfig } from './configuration/outbox-config.js';
 import { tlsFor, type Variables } from './configuration/tls-variables.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
 import { findOtherTables, type OtherTables, requireNamedSchema } from './other-tables.js';
+import { OTHER_OWNER_SQL } from './other-tables.sql.js';
 import { adviseOnReferences, isSignInFailure } from './sign-in-failure.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
@@ -120,9 +121,21 @@ export class Session {
     return inbox && resolveInboxOptions({ ...inbox, ...this.chosenSchema });
   }
 
+  /** Without a configuration of the inbox, it is in the outbox's schema if that has one, and otherwise in the default. */
   async inboxDatabase(): Promise<InboxDatabase> {
-    const { schema, table } = this.config?.inbox ?? {};
-    const place = { schema: this.given.schema ?? schema, table };
+    const expected = await this.expectedInbox();
+    if (this.config?.inbox !== undefined || this.config?.outbox?.schema === undefined) return expected;
+    const { version } = await readVersion(await this.dataSource(), expected.component);
+    return version > 0 ? expected : this.inboxIn(undefined);
+  }
+
+  /** The inbox of the configuration, or else that of the outbox's schema. It need not exist. */
+  expectedInbox(): Promise<InboxDatabase> {
+    return this.inboxIn((this.config?.inbox ?? this.config?.outbox)?.schema);
+  }
+
+  private async inboxIn(schema: string | undefined): Promise<InboxDatabase> {
+    const place = { schema: this.given.schema ?? schema, table: this.config?.inbox?.table };
     return inboxDatabaseOf(await this.dataSource(), place, { preparesStatements: false });
   }
 
@@ -151,11 +164,15 @@ export class Session {
   }
 
   /** The tables that the database has in place of the default ones. Undefined if the configuration decides. */
-  async otherTables(name: SchemaComponent['name'], { includesBeside = false } = {}): Promise<OtherTables | undefined> {
+  async otherTables(
+    name: SchemaComponent['name'],
+    { includesBeside = false, inbox }: { readonly includesBeside?: boolean; readonly inbox?: InboxDatabase } = {},
+  ): Promise<OtherTables | undefined> {
     if (this.config?.inbox !== undefined || this.config?.[name] !== undefined) return undefined;
     const dataSource = await this.dataSource();
     if (dataSource.options.type !== 'postgres') return undefined;
-    const expected = name === 'outbox' ? outboxComponent(this.outboxNames) : (await this.inboxDatabase()).component;
+    const expected =
+      name === 'outbox' ? outboxComponent(this.outboxNames) : (inbox ?? (await this.inboxDatabase())).component;
     return findOtherTables(dataSource, expected, this.given.schema, includesBeside);
   }
 
@@ -167,12 +184,33 @@ export class Session {
     );
   }
 
-  /** The components that the configuration uses or the database has. Without a configuration, the outbox is assumed. */
+  /** True if the table is another application's, because it has another owner than the outbox. Warns if it is outdated. */
+  async skipsForOwner(name: string, table: string, { isOutdated }: { readonly isOutdated: boolean }): Promise<boolean> {
+    const dataSource = await this.postgres();
+    const [other]: { owner: string }[] = await dataSource.query(OTHER_OWNER_SQL, [table, this.outboxNames.event]);
+    if (other !== undefined && isOutdated) {
+      const advice = name === 'inbox' ? '`outbox migrate --inbox`' : 'webhookMigrations()';
+      this.terminal.log(
+        `Warning: the ${name} tables in schema ${this.outboxNames.schema} have a pending migration. This command skips them, because role ${other.owner} owns them and not the outbox. If they are this application's, run ${advice} as that role.`,
+      );
+    }
+    return other !== undefined;
+  }
+
+  /** Like `skipsForOwner()`, for the expected inbox. One that the configuration names is never skipped. */
+  async skipsInbox(): Promise<boolean> {
+    if (this.config?.inbox !== undefined) return false;
+    const { component, table } = await this.expectedInbox();
+    const { version } = await readVersion(await this.dataSource(), component);
+    return this.skipsForOwner('inbox', table, { isOutdated: version < latestVersion(component) });
+  }
+
+  /** The components that the configuration uses or the outbox's schema has. Without a configuration, the outbox is assumed. */
   async components(withInbox: boolean): Promise<readonly SchemaComponent[]> {
-    return [
-      ...(this.hasOnlyInbox ? [] : [await this.outboxComponent()]),
-      ...(withInbox || (await findComponents(this)).hasInbox ? [(await this.inboxDatabase()).component] : []),
-    ];
+    const outbox = this.hasOnlyInbox ? [] : [await this.outboxComponent()];
+    const hasInbox =
+      withInbox || ((await findComponents(this, await this.expectedInbox())).hasInbox && !(await this.skipsInbox()));
+    return hasInbox ? [...outbox, (await this.inboxDatabase()).component] : outbox;
   }
 
   /** True if the configuration says so. Any outbox in the database is then another application's. */
@@ -247,12 +285,16 @@ async function requireTables(
 }
 
 /** Looks for the tables if they are not configured. Assumes an outbox if none exist, so it is reported missing. */
-export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
+export async function findComponents(
+  session: Session,
+  expectedInbox?: InboxDatabase,
+): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
   const { outbox, inbox } = session.config ?? {};
   if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
   const dataSource = await session.dataSource();
-  const hasInbox = (await readVersion(dataSource, (await session.inboxDatabase()).component)).version > 0;
-  if (!hasInbox) session.warnOfSkipped(await session.otherTables('inbox'));
+  const candidate = expectedInbox ?? (await session.inboxDatabase());
+  const hasInbox = (await readVersion(dataSource, candidate.component)).version > 0;
+  if (!hasInbox) session.warnOfSkipped(await session.otherTables('inbox', { inbox: candidate }));
   if (!hasInbox || outbox !== undefined) return { hasOutbox: true, hasInbox };
   session.warnOfSkipped(await session.otherTables('outbox'));
   const hasOutbox =

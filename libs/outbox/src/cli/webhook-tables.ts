@@ -20,7 +20,7 @@ export interface FoundWebhookTables {
   apply(): Promise<void>;
 }
 
-/** Finds the tables beside the outbox. Those of another schema may be another application's, so they only get a warning. */
+/** Finds the tables beside the outbox. Those of another schema or owner may be another application's, so they only get a warning. */
 export async function findWebhookTables(session: Session, terminal: Terminal): Promise<FoundWebhookTables | undefined> {
   if (session.hasOnlyInbox) return undefined;
   const dataSource = await session.postgres();
@@ -32,6 +32,7 @@ export async function findWebhookTables(session: Session, terminal: Terminal): P
     const [{ state, is_sampled }] = await dataSource.query(READ_STATE_SQL, [table, `${place}.outbox_webhook_attempt`]);
     const isOutdated = state !== 'current';
     if (place === schema || quoteIdentifier(place) === schema) {
+      if (await session.skipsForOwner('webhook', table, { isOutdated })) continue;
       const from = isOutdated ? 1 : is_sampled === true ? 2 : all.length;
       const apply = (): Promise<void> => migrate(dataSource, schema);
       found = { schema, from, to: all.length, steps: all.slice(from), isOutdated, apply };

@@ -74,7 +74,10 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
   };
   const options = resolveOrReport(() => session.outboxOptions);
   const inboxOptions = resolveOrReport(() => session.inboxOptions);
-  const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(session);
+  const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(
+    session,
+    session.config?.inbox ? undefined : await session.expectedInbox(),
+  );
   const other = await session.otherTables('outbox');
   const hasOutbox = expectsOutbox || other !== undefined;
   if (debezium !== undefined && !hasOutbox) {
@@ -103,7 +106,9 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     ...checked.map((finding) =>
       other && finding.check === 'outbox tables' ? { ...finding, found: other.found, advice: other.advice } : finding,
     ),
-    ...(hasUnconfiguredInbox ? await examineInboxTables(await unconfiguredInbox(session)) : []),
+    ...(hasUnconfiguredInbox && !(await session.skipsInbox())
+      ? await examineInboxTables(await unconfiguredInbox(session))
+      : []),
   ];
 }
 
@@ -117,7 +122,11 @@ function webhookFindings(tables: FoundWebhookTables | undefined): Finding[] {
 }
 
 async function unconfiguredInbox(session: Session): Promise<Examined> {
-  const inbox = examinedInbox(await session.inboxDatabase(), resolveInboxOptions(session.chosenSchema));
+  const schema = session.chosenSchema.schema ?? session.config?.outbox?.schema;
+  const inbox = examinedInbox(
+    await session.expectedInbox(),
+    resolveInboxOptions(schema === undefined ? {} : { schema }),
+  );
   return withApplicationPool(examinedAt(await session.postgres(), undefined, inbox), session);
 }
 
