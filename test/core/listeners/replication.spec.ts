@@ -16,11 +16,14 @@ import {
   outsideTransaction,
 } from 'nestjs-transactional-outbox';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
-import { DataSource } from 'typeorm';
+import type { Pool, PoolClient } from 'pg';
+import { DataSource, type Repository } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { processWide } from '../../../libs/outbox/src/core/transaction/process-state.js';
+import { readingFromPrimary } from '../../../libs/outbox/src/core/transaction/typeorm/primary-reads.js';
 import { publish } from '../../brokers/settlement/consumer.js';
 import { gate } from '../../support/gate.js';
-import { Order, OrderNoted, OrdersService } from '../../support/outbox-app.js';
+import { Order, OrderNoted, OrdersService, startOutboxApp } from '../../support/outbox-app.js';
 import { type ReplicatedServer, startReplicatedServer } from '../../support/standby.js';
 import { cloudEventHeaders, orderPlaced, SECRET, signature, structured } from '../inbox/inbox-app.js';
 import { listening } from './batch-app.js';
@@ -35,7 +38,7 @@ class Listeners {
     await work('with-transaction');
   }
 
-  @OnOutboxEvent('without-transaction', OrderNoted, { transaction: false, concurrency: 2 })
+  @OnOutboxEvent('without-transaction', OrderNoted, { transaction: false })
   async withoutTransaction(): Promise<void> {
     await work('without-transaction');
   }
@@ -112,6 +115,7 @@ describe("with TypeORM's replication and a standby that lags", () => {
   });
 
   const place = (): Promise<Order> => app.get(OrdersService).place({ id: randomUUID(), amountCents: 1 });
+  const placeMany = (length: number): Promise<unknown> => Promise.all(Array.from({ length }, place));
   const drain = (): Promise<unknown> => app.get(OutboxDispatcher).drain();
   const findsOrder = (): Promise<boolean> => dataSource.getRepository(Order).existsBy({ id });
 
@@ -181,23 +185,130 @@ describe("with TypeORM's replication and a standby that lags", () => {
     expect(found).toEqual({ 'with-transaction': [], 'without-transaction': [], batch: [], guard: [] });
   });
 
-  it("a slow reader takes at most concurrency × batchesInFlight of the requests' connections", async () => {
-    for (let count = 0; count < 11; count += 1) await place();
+  const orders = (): Repository<Order> => dataSource.getRepository(Order);
+  async function streamOrder(forRow: () => Promise<unknown>): Promise<void> {
+    for await (const _row of await orders().createQueryBuilder().where({ id }).stream()) await forRow();
+  }
+  const requireOrder = (): Promise<Order> => orders().findOneByOrFail({ id });
+  async function withRunner(inside: () => Promise<unknown>): Promise<void> {
+    const runner = dataSource.createQueryRunner();
+    await runner.connect();
+    await inside().finally(() => runner.release());
+  }
+
+  it.each<[string, () => Promise<unknown>]>([
+    ['reads inside dataSource.transaction()', () => dataSource.transaction(requireOrder)],
+    ['reads while it holds a query runner', () => withRunner(requireOrder)],
+    ['reads for each row of a stream, while it holds a query runner', () => withRunner(readWithinFewStreams)],
+    ['writes for each row of a stream', () => streamOrder(() => orders().update({ id }, { amountCents: 2 }))],
+  ])('400 events pass a listener that %s', async (_form, form) => {
+    await placeMany(400);
+    let count = 0;
+    work = async (name) => {
+      if (name !== 'without-transaction') return;
+      await form();
+      count += 1;
+    };
+    await drain();
+    expect(count).toBeGreaterThan(400);
+  });
+
+  /** Streams that fill a pool leave no connection for their reads, also on a standby. */
+  const streams = Array.from({ length: 5 }, () => Promise.resolve());
+  function readWithinFewStreams(): Promise<void> {
+    const next = Promise.resolve(streams.shift()).then(() => streamOrder(requireOrder));
+    streams.push(next);
+    return next;
+  }
+
+  it.each(['route', 'background-route', 'broker'])('100 calls of a %s read beside a connection', async (kind) => {
+    const client = ClientProxyFactory.create({ transport: Transport.TCP, options: { host: '127.0.0.1', port } });
+    onTestFinished(() => client.close());
+    const transport = new ClientProxyTransport({ client, method: 'emit' });
+    let count = 0;
+    work = async (name) => {
+      if (name !== kind) return;
+      await (kind === 'background-route' ? withRunner(requireOrder) : outsideTransaction(readWithinFewStreams));
+      count += 1;
+    };
+    const send = (): Promise<unknown> =>
+      kind === 'broker' ? publish({ transport }) : post(kind === 'route' ? 'events' : 'background');
+    await Promise.all(Array.from({ length: 100 }, send));
+    await drain();
+    await expect.poll(() => count).toBe(100);
+  });
+
+  it("slow readers take none of the requests' connections, and at most as many as the pool has", async () => {
+    await placeMany(20);
     const locker = dataSource.createQueryRunner();
     onTestFinished(() => locker.release());
     await locker.query('select pg_advisory_lock(1)');
-    let [running, most] = [0, 0];
+    let started = 0;
     work = async (name) => {
       if (name !== 'without-transaction') return;
-      most = Math.max(most, ++running);
+      started += 1;
       await dataSource.createQueryBuilder().select('pg_advisory_xact_lock_shared(1)').fromDummy().getRawOne();
-      running -= 1;
     };
     const draining = drain();
-    await expect.poll(() => dataSource.query('select from pg_locks where not granted')).toHaveLength(4);
+    await expect.poll(() => started).toBeGreaterThan(20);
+    await expect.poll(() => dataSource.query('select from pg_locks where not granted')).toHaveLength(10);
     await place();
     await locker.query('select pg_advisory_unlock(1)');
     await draining;
-    expect(most).toBe(4);
   });
+
+  it.each(["the pool's acquire event", "the pool's connect()", "the driver's obtainMasterConnection()"])(
+    "a handler's read has the tenant that the application sets in %s",
+    async (where) => {
+      const { driver } = dataSource;
+      const pool: Pool = Reflect.get(driver, 'master');
+      const tenant = randomUUID();
+      const prepare = (client: PoolClient): unknown => client.query(`set app.tenant = '${tenant}'`);
+      if (where.includes('acquire')) {
+        pool.on('acquire', prepare);
+        onTestFinished(() => void pool.off('acquire', prepare));
+      } else if (where.includes('pool')) {
+        const connect = pool.connect.bind(pool);
+        const prepared = (done: (...result: unknown[]) => void): void =>
+          connect(async (error, client, release) => {
+            if (client) await prepare(client);
+            done(error, client, release);
+          });
+        Reflect.set(pool, 'connect', prepared);
+        onTestFinished(() => void Reflect.deleteProperty(pool, 'connect'));
+      } else {
+        const obtain = driver.obtainMasterConnection;
+        driver.obtainMasterConnection = async () => {
+          const connection = await obtain.call(driver);
+          await prepare(connection[0]);
+          return connection;
+        };
+        onTestFinished(() => void Object.assign(driver, { obtainMasterConnection: obtain }));
+      }
+      let found: unknown;
+      work = async (name) => {
+        if (name !== 'without-transaction') return;
+        found = await orders()
+          .createQueryBuilder()
+          .select("current_setting('app.tenant', true)", 'tenant')
+          .where({ id })
+          .getRawOne();
+      };
+      await drain();
+      expect(found).toEqual({ tenant });
+    },
+  );
+});
+
+it('an application without replication calls its handlers without another async context', async () => {
+  // Other applications of this process may have had replication.
+  const handlers = processWide<{ storage?: unknown }>('handlers', () => ({}));
+  const { storage } = handlers;
+  handlers.storage = undefined;
+  onTestFinished(() => void Object.assign(handlers, { storage }));
+  const app = await startOutboxApp();
+  onTestFinished(() => app.close());
+
+  const result = Promise.resolve();
+  expect(readingFromPrimary(() => result)).toBe(result);
 });

@@ -2,6 +2,7 @@ import type { DataSource } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
 import { currentContext, enclosingEntries, runWith } from '../ambient-context.js';
 import type { PgPool } from './pg-client.js';
+import { hasOwnConnect } from './pool-beside.js';
 import { type Borrower, isExhausted } from './reserve-pool.js';
 
 /** When the library's own statements use the reserve. `always` is for background work that a transaction may wait for. */
@@ -51,7 +52,7 @@ export function borrowerOf(dataSource: DataSource, pool: PgPool, request: Reques
   });
 
   if (prefersReserve) return borrower(() => true);
-  if (Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect) return undefined;
+  if (hasOwnConnect(pool)) return undefined;
   if (reserveUser?.isRunning) return borrower(() => reserveUser.isRunning);
   const involvesLibrary = request.involvesLibrary || (isOutside && entries.some((entry) => left.includes(entry)));
   return involvesLibrary && isInTransaction() && Number(pool.options.max) > 1 ? borrower(isInTransaction) : undefined;

@@ -2,7 +2,7 @@ import { resolvesWithin } from '../../support/deadline.js';
 import { DatabaseUnreachableError } from '../../support/errors.js';
 import { ConnectionState } from './connection-state.js';
 import type { PgClient, PgPool } from './pg-client.js';
-import { isForwarded } from './reserve-pool.js';
+import { isForwarded } from './pool-beside.js';
 
 interface Progress {
   count: number;

@@ -1,22 +1,19 @@
 import type { DataSource } from 'typeorm';
 import { withDeadline } from '../../support/deadline.js';
 import { detectPooler, type PostgresConnection } from '../../support/detect-pooler.js';
-import { onDestroy } from '../../support/on-destroy.js';
-import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor } from '../../support/timing.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import { hasState } from './pg-client.js';
+import { isForwarded, type OwnPool, openBeside, withPool } from './pool-beside.js';
 import { type ConnectCallback, type Connection, Connector, type Obtained } from './pool-connector.js';
-import { type ClientClass, withTestedLogin } from './reserve-login.js';
+import { withTestedLogin } from './reserve-login.js';
 
 const RESERVE_SIZE = 4;
 /** How many places the loans of a rank and those below it can take. */
 const PLACES = { first: 2, further: 3, library: RESERVE_SIZE };
 /** A pool that is only busy serves a request within this time. */
 const WAIT_MS = 1000;
-/** Applications prepare and count their connections in listeners of these events. */
-const FORWARDED_EVENTS = ['connect', 'acquire', 'release', 'remove', 'error'];
 
 /** Code that waits for the full pool, and may use the reserve. */
 export interface Borrower {
@@ -49,28 +46,11 @@ interface Queued {
   start(): void;
 }
 
-interface OwnPool extends PgPool {
-  Client?: ClientClass;
-  end(): Promise<void>;
-}
-
 const reserves = new WeakMap<PgPool, Reserve>();
-const reserveClients = new WeakSet<PgClient>();
-const reserveBackedPools = new WeakSet<PgPool>();
 
 /** True if a request would have to wait until a connection is released. False for a pool that has no options. */
 export function isExhausted(pool: PgPool): boolean {
   return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options?.max);
-}
-
-/** True for a result of `Reserve.poolFor()`. */
-export function isReserveBackedPool(pool: PgPool): boolean {
-  return reserveBackedPools.has(pool);
-}
-
-/** True if an event of the application's pool is about a connection of its reserve. */
-export function isForwarded(client: PgClient): boolean {
-  return reserveClients.has(client);
 }
 
 /**
@@ -116,7 +96,7 @@ export class Reserve {
     private readonly pool: PgPool,
   ) {
     reserves.set(pool, this);
-    this.own = openBeside(dataSource, pool, () => [...this.places].some((loan) => this.isNeeded(loan)));
+    this.own = openReserve(dataSource, pool, () => [...this.places].some((loan) => this.isNeeded(loan)));
     this.connector = new Connector(pool, databaseTimeoutMs(dataSource));
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
@@ -137,25 +117,12 @@ export class Reserve {
       connection.then(([client, release]) => callback(undefined, client, release), callback);
       return undefined;
     };
-    const backedPool: PgPool = Object.create(this.pool, { connect: { value: connect } });
-    reserveBackedPools.add(backedPool);
-    return backedPool;
+    return Object.create(this.pool, { connect: { value: connect } });
   }
 
-  /**
-   * Runs `request`, which asks the driver for a connection, while the driver has the result of `poolFor()`. A derived
-   * driver would not do, because the application's methods can find their tenant through `this`.
-   */
+  /** Runs `request`, which asks the driver for a connection, while the driver has the result of `poolFor()`. */
   during<T>(driver: object, borrower: Borrower, request: () => T): T {
-    // An accessor or an inherited pool could not be put back as it was.
-    if (Object.getOwnPropertyDescriptor(driver, 'master')?.writable !== true) return request();
-    const backedPool = this.poolFor(borrower);
-    Reflect.set(driver, 'master', backedPool);
-    try {
-      return request();
-    } finally {
-      if (Reflect.get(driver, 'master') === backedPool) Reflect.set(driver, 'master', this.pool);
-    }
+    return withPool(driver, this.poolFor(borrower), request);
   }
 
   private race(borrower: Borrower): Promise<Connection> {
@@ -300,17 +267,10 @@ export class Reserve {
   }
 }
 
-function openBeside(dataSource: DataSource, pool: PgPool, isLoginNeeded: () => boolean): OwnPool {
-  const Pool = pool.constructor as new (options: object) => OwnPool; // the class that TypeORM has loaded
+function openReserve(dataSource: DataSource, pool: PgPool, isLoginNeeded: () => boolean): OwnPool {
   const connectionTimeoutMillis = pool.options.connectionTimeoutMillis || databaseTimeoutMs(dataSource);
   const limits = { max: RESERVE_SIZE, min: 0, idleTimeoutMillis: 10_000, allowExitOnIdle: true };
-  const own = new Pool({ ...copyPoolOptions(pool.options), connectionTimeoutMillis, ...limits });
+  const own = openBeside(dataSource, pool, { connectionTimeoutMillis, ...limits });
   own.Client &&= withTestedLogin(own.Client, isLoginNeeded);
-  own.on('connect', (client: PgClient) => reserveClients.add(client));
-  for (const event of FORWARDED_EVENTS) own.on(event, (...args: unknown[]) => pool.emit(event, ...args));
-  const forget = onDestroy(dataSource, () => {
-    forget();
-    return own.end();
-  });
   return own;
 }

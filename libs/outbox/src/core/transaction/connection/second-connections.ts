@@ -6,14 +6,16 @@ import { admitStatement, noteNewRunner } from '../scope/separate-writes.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
+import { routeNewRunner } from '../typeorm/primary-reads.js';
 import { markUnhooked, unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
+import { isSubstitute } from './pool-beside.js';
 import type { Connection } from './pool-connector.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
-import { isReserveBackedPool, Reserve } from './reserve-pool.js';
+import { Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
 
@@ -36,13 +38,14 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
       const request = (): ConnectionRequest => obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
       const pool = ambient.getStore() && poolOf(dataSource);
-      // A copy of the driver may have a pool of its own, and checkOut() may have asked the reserve already.
-      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isReserveBackedPool(pool);
+      // A copy of the driver may have a pool of its own, and the request may already go to a pool of the library.
+      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isSubstitute(pool);
       return isOfPool ? requestConnection(dataSource, pool, driver, request) : request();
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
       wrapMethod(runner, 'query', watchQuery);
+      routeNewRunner(dataSource, driver, runner);
       markUnhooked(runner);
       markHookedOnce(runner);
       noteNewRunner(runner);

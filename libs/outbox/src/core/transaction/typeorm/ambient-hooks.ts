@@ -15,7 +15,7 @@ import { admitStatement } from '../scope/separate-writes.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
-import { primaryReadsHook } from './primary-reads.js';
+import { primaryReadsHooks } from './primary-reads.js';
 import { queryCacheHook } from './query-cache-hooks.js';
 import { withOwnData } from './runner-data.js';
 import { scopeOn } from './runner-hooks.js';
@@ -49,7 +49,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   const onInstances = [
     ...dataSourceHooks(dataSource, cacheHook),
     cacheHook,
-    primaryReadsHook(dataSource),
+    ...primaryReadsHooks(dataSource),
     ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
   ];
   const hooks = [
