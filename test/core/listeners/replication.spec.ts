@@ -186,8 +186,12 @@ describe("with TypeORM's replication and a standby that lags", () => {
   });
 
   const orders = (): Repository<Order> => dataSource.getRepository(Order);
-  async function streamOrder(forRow: () => Promise<unknown>): Promise<void> {
-    for await (const _row of await orders().createQueryBuilder().where({ id }).stream()) await forRow();
+  /** Has more rows than a stream buffers, so that it still holds its connection at the first. */
+  async function streamOrder(forFirstRow: () => Promise<unknown>): Promise<void> {
+    const rows = await orders().createQueryBuilder().select('generate_series(1, 300)', 'n').where({ id }).stream();
+    let count = 0;
+    for await (const _row of rows) if (++count === 1) await forFirstRow();
+    expect(count).toBe(300);
   }
   const requireOrder = (): Promise<Order> => orders().findOneByOrFail({ id });
   async function withRunner(inside: () => Promise<unknown>): Promise<void> {
@@ -199,8 +203,8 @@ describe("with TypeORM's replication and a standby that lags", () => {
   it.each<[string, () => Promise<unknown>]>([
     ['reads inside dataSource.transaction()', () => dataSource.transaction(requireOrder)],
     ['reads while it holds a query runner', () => withRunner(requireOrder)],
-    ['reads for each row of a stream, while it holds a query runner', () => withRunner(readWithinFewStreams)],
-    ['writes for each row of a stream', () => streamOrder(() => orders().update({ id }, { amountCents: 2 }))],
+    ['reads inside a stream, while it holds a query runner', () => withRunner(readWithinFewStreams)],
+    ['writes inside a stream', () => streamOrder(() => orders().update({ id }, { amountCents: 2 }))],
   ])('400 events pass a listener that %s', async (_form, form) => {
     await placeMany(400);
     let count = 0;
