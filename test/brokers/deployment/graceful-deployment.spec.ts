@@ -16,8 +16,8 @@ describe('after SIGTERM, the standby continues a backlog in order', { timeout: K
       await expectOrderedHandover({ kind, ...(await openSingleActiveQueue(rabbitmq.url, 'quorum', options)) });
     });
 
-    it('if the program calls close(), and does not declare its classic queue', async () => {
-      const queue = await openSingleActiveQueue(rabbitmq.url, 'classic', { gracefulShutdown: true, noAssert: true });
+    it('if the program calls close(), and does not declare its queue', async () => {
+      const queue = await openSingleActiveQueue(rabbitmq.url, 'quorum', { gracefulShutdown: true, noAssert: true });
       await expectOrderedHandover({ kind: 'rabbitmq', closes: true, ...queue });
     });
   });

@@ -84,19 +84,17 @@ it.skipIf(rabbitmq.mayLack)(
     const [first, second] = [await openGolevelup(), await openGolevelup()];
     const onChannel = (queue: typeof first, channel: string) =>
       queue.subscribe({ queueOptions: { ...queue.queueOptions, channel, consumerOptions: { consumerTag: 'host-1' } } });
-    const shipping = inboxController('shipping', onChannel(second, 'second'));
-    shipping.work.mockRejectedValue(new Error('the carrier is down'));
-    const controllers = [inboxController('billing', onChannel(first, 'first')), shipping];
+    const controllers = [
+      inboxController('billing', onChannel(first, 'first')),
+      inboxController('shipping', onChannel(second, 'second')),
+    ];
+    for (const { work } of controllers) work.mockRejectedValue(new RetryLaterError('not yet', 600_000));
     const module = first.consumer({ channels: { first: { default: true }, second: {} } });
-    const { close } = await startConsumer(module, controllers, {
-      redeliveryBaseMs: 60_000,
-      redeliveryCapMs: 60_000,
-      parkAfter: 100,
-    });
-    await publish(second, { isOrdered: true });
-    await expect.poll(() => shipping.work).toHaveBeenCalled();
+    const { close } = await startConsumer(module, controllers);
+    await Promise.all([publish(first), publish(second)]);
+    await expect.poll(() => controllers.map(({ work }) => work.mock.calls.length)).toEqual([1, 1]);
     await close();
-    await expect.poll(second.remaining).toBe(1);
+    await expect.poll(() => Promise.all([first.remaining(), second.remaining()])).toEqual([1, 1]);
   },
 );
 
