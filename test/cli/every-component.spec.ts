@@ -122,6 +122,13 @@ it('migrate upgrades an inbox that a configuration of the outbox omits', async (
   expect((await cli('migrate', '--yes', ...config)).out).toMatch(/^The inbox tables were migrated/);
 });
 
+it("a superuser's first migrate of an outbox leaves another role's inbox alone", async () => {
+  await runMigrationsAs(await createRole(), inboxMigrations().slice(0, -1));
+  const { out, err } = await cli('migrate', '--yes', ...configWith({ outbox: {} }));
+  expect(out).toMatch(/^The outbox tables were migrated.*\n$/);
+  expect(err).toContain('This command skips them');
+});
+
 it("a configuration with only an inbox leaves another application's outbox and webhooks alone", async () => {
   await runMigrations(outboxMigrations().slice(0, -1), inboxMigrations(), webhookMigrations().slice(0, 1));
   const config = configWith({ inbox: {} });
@@ -133,6 +140,15 @@ describe('with a configuration of an outbox in its own schema', () => {
   const outbox = { schema: 'orders' };
   const inboxVersion = async (schema: string): Promise<unknown> =>
     (await database.query(`select version from ${schema}.outbox_schema_version where component = 'inbox'`))[0]?.version;
+
+  it('--inbox keeps to the inbox in public if another role owns the one in that schema', async () => {
+    const other = await createRole();
+    await runMigrations(outboxMigrations(outbox), inboxMigrations().slice(0, 2));
+    await database.query(`grant all on schema orders to public; grant all on orders.outbox_schema_version to public`);
+    await runMigrationsAs(other, inboxMigrations(outbox).slice(0, 2));
+    await cli('migrate', '--inbox', '--yes', ...configWith({ outbox }));
+    expect([await inboxVersion('public'), await inboxVersion('orders')]).toEqual([inboxMigrations().length, 2]);
+  });
 
   it("the commands use the inbox of that schema, and leave another application's in public", async () => {
     await runMigrations(outboxMigrations(outbox), inboxMigrations(outbox).slice(0, -1), inboxMigrations().slice(0, 2));

@@ -15,9 +15,9 @@ export function readComponentsSql(table: string): string {
 }
 
 /**
- * The owner of the table $1, unless it also owns the event log $2 or, if there is none, this role has its privileges.
+ * The owner of the table $1, unless it also owns the event log $2 or, if there is none, is this role, which would create it.
  * Locks nothing.
  */
 export const OTHER_OWNER_SQL = `select t.relowner::regrole::text as owner
 from pg_class t left join pg_class e on e.oid = to_regclass($2)
-where t.oid = to_regclass($1) and not coalesce(e.relowner = t.relowner, pg_has_role(t.relowner, 'usage'))`;
+where t.oid = to_regclass($1) and pg_get_userbyid(t.relowner) <> coalesce(pg_get_userbyid(e.relowner), current_user)`;

@@ -121,12 +121,12 @@ export class Session {
     return inbox && resolveInboxOptions({ ...inbox, ...this.chosenSchema });
   }
 
-  /** Without a configuration of the inbox, it is in the outbox's schema if that has one, and otherwise in the default. */
+  /** Without a configuration of the inbox, it is in the outbox's schema if that has one with the outbox's owner, and otherwise in the default. */
   async inboxDatabase(): Promise<InboxDatabase> {
     const expected = await this.expectedInbox();
     if (this.config?.inbox !== undefined || this.config?.outbox?.schema === undefined) return expected;
     const { version } = await readVersion(await this.dataSource(), expected.component);
-    return version > 0 ? expected : this.inboxIn(undefined);
+    return version > 0 && (await this.otherOwnerOf(expected.table)) === undefined ? expected : this.inboxIn(undefined);
   }
 
   /** The inbox of the configuration, or else that of the outbox's schema. It need not exist. */
@@ -186,15 +186,20 @@ export class Session {
 
   /** True if the table is another application's, because it has another owner than the outbox. Warns if it is outdated. */
   async skipsForOwner(name: string, table: string, { isOutdated }: { readonly isOutdated: boolean }): Promise<boolean> {
-    const dataSource = await this.postgres();
-    const [other]: { owner: string }[] = await dataSource.query(OTHER_OWNER_SQL, [table, this.outboxNames.event]);
+    const other = await this.otherOwnerOf(table);
     if (other !== undefined && isOutdated) {
-      const advice = name === 'inbox' ? '`outbox migrate --inbox`' : 'webhookMigrations()';
+      const advice = name === 'inbox' ? '`outbox migrate` with "inbox" in its configuration' : 'webhookMigrations()';
       this.terminal.log(
-        `Warning: the ${name} tables in schema ${this.outboxNames.schema} have a pending migration. This command skips them, because role ${other.owner} owns them and not the outbox. If they are this application's, run ${advice} as that role.`,
+        `Warning: the ${name} tables in schema ${this.outboxNames.schema} have a pending migration. This command skips them, because role ${other} owns them and not the outbox. If they are this application's, run ${advice}, as that role.`,
       );
     }
     return other !== undefined;
+  }
+
+  private async otherOwnerOf(table: string): Promise<string | undefined> {
+    const dataSource = await this.postgres();
+    const [other]: { owner: string }[] = await dataSource.query(OTHER_OWNER_SQL, [table, this.outboxNames.event]);
+    return other?.owner;
   }
 
   /** Like `skipsForOwner()`, for the expected inbox. One that the configuration names is never skipped. */
