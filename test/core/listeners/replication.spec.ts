@@ -217,6 +217,22 @@ describe("with TypeORM's replication and a standby that lags", () => {
     expect(count).toBeGreaterThan(400);
   });
 
+  it("reads beside a transaction finish if the application's obtainMasterConnection() awaits first", async () => {
+    const { driver } = dataSource;
+    const obtain = driver.obtainMasterConnection;
+    driver.obtainMasterConnection = () => Promise.resolve().then(() => obtain.call(driver));
+    onTestFinished(() => void Object.assign(driver, { obtainMasterConnection: obtain }));
+    await placeMany(60);
+    let count = 0;
+    work = async (name) => {
+      if (name !== 'without-transaction') return;
+      await dataSource.transaction(requireOrder);
+      count += 1;
+    };
+    await drain();
+    expect(count).toBeGreaterThan(60);
+  });
+
   /** Streams that fill a pool leave no connection for their reads, also on a standby. */
   const streams = Array.from({ length: 5 }, () => Promise.resolve());
   function readWithinFewStreams(): Promise<void> {

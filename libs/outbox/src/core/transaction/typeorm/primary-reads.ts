@@ -70,6 +70,7 @@ export function routeNewRunner(dataSource: DataSource, driver: object, runner: Q
     if (hasOwnConnect(pool)) return withReserve(request);
     const readPool = readPools.get(pool) ?? openBeside(dataSource, pool, { min: 0 });
     readPools.set(pool, readPool);
-    return withPool(driver, readPool, request);
+    // An application's wrapper that awaits before it asks the driver reaches the application's pool after all.
+    return withReserve(() => withPool(driver, readPool, request));
   });
 }
