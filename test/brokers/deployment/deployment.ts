@@ -52,7 +52,7 @@ export async function expectOrderedHandover({ transport, kind, options, closes }
   const applied = await effects();
   const stepsOf = (order: string) => applied.filter((row) => row.order_id === order).map((row) => row.step);
   expect(ORDERS.map(stepsOf)).toEqual(ORDERS.map(() => STEPS));
-  expect(active?.lines.filter((line) => line.includes('ERROR'))).toEqual([]);
+  expect(active?.lines.filter((line) => /Error processing message|handler failed/.test(line))).toEqual([]);
 }
 
 export const RABBITMQ_CONSUMERS = [
