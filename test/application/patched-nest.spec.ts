@@ -122,10 +122,17 @@ describe('a later patch of a class runs, with the receiver, arguments and result
       reject() {
         return undefined;
       }
+      consume() {
+        return undefined;
+      }
+      cancel() {
+        return undefined;
+      }
     }
     const channel = new Channel();
     await expectPassedOn(server, 'setupChannel', channel, () => undefined);
     for (const method of ['ack', 'nack', 'reject']) await expectPassedOn(channel, method, { fields: {} }, false);
+    for (const method of ['consume', 'cancel']) await expectPassedOn(channel, method, 'name');
   });
 
   it('the methods of the Kafka server and its parser', async () => {

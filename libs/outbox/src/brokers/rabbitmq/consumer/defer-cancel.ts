@@ -15,10 +15,10 @@ export function deferCancel(channel: Channel, defers: (queue: string) => boolean
     queueByTag.set(reply.consumerTag, queue);
     return reply;
   });
-  wrapRequiredMethod(channel, 'cancel', (cancel) => async (consumerTag) => {
+  wrapRequiredMethod(channel, 'cancel', (cancel) => async (consumerTag, ...others) => {
     const queue = queueByTag.get(consumerTag);
     if (queue !== undefined && defers(queue)) return channel.registerConsumer(consumerTag, () => undefined);
     queueByTag.delete(consumerTag);
-    return cancel(consumerTag);
+    return cancel(consumerTag, ...others);
   });
 }

@@ -12,7 +12,7 @@ export interface Channel
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
   consume(queue: string, ...others: unknown[]): Promise<{ readonly consumerTag: string }>;
-  cancel(consumerTag: string): Promise<unknown>;
+  cancel(consumerTag: string, ...others: unknown[]): Promise<unknown>;
   registerConsumer(consumerTag: string, onMessage: () => void): void;
 }
 
