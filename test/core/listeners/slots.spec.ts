@@ -132,7 +132,7 @@ describe('the warning about an idle transaction', () => {
     }
     const app = await start({ outbox: automatic(), providers: [Invoices] });
     await sell(app, events);
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true });
     expect(await drain(app, { timeoutMs: 60_000 })).toMatchObject({ delivered: events, left: [] });
     passSeconds(5);
     return logs.filter((line) => line.includes('idle'));
@@ -168,7 +168,7 @@ describe('the warning about an idle transaction', () => {
     mail.work = () => passSeconds(6);
     const app = await start({ outbox: automatic(), providers: [mail.provider] });
     await sell(app);
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true });
     expect(await drain(app)).toMatchObject({ delivered: 1 });
     expect(logs.filter((line) => line.includes('idle'))).toEqual([]);
   });
