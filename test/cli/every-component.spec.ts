@@ -81,6 +81,14 @@ The webhook tables were migrated from version 1 to ${webhooks.length}.\n`,
     },
   );
 
+  it("a superuser's doctor and migrate cover an inbox that the application's role owns", async () => {
+    await runMigrations(outboxMigrations());
+    await database.query('grant all on outbox_schema_version to public');
+    await runMigrationsAs(await createRole(), inboxMigrations().slice(0, -1));
+    expect(await cli('doctor')).toMatchObject({ code: 1, out: expect.stringMatching(/^PROBLEM +inbox tables/m) });
+    expect((await cli('migrate', '--yes')).out).toMatch(/^The inbox tables were migrated/);
+  });
+
   const latest = webhookMigrations().length;
   it.each(Array.from({ length: latest - 1 }, (_, index) => index + 1))(
     'migrate recognizes version %i of the webhook tables',
@@ -193,16 +201,18 @@ describe("outdated tables in the outbox's schema", () => {
     await database.query('grant select on outbox_webhook_endpoint to public');
 
     const err = expect.stringMatching(/inbox tables.*role owner_\w+ owns.*webhook tables.*role owner_\w+ owns/s);
-    for (const url of [own, database.url]) {
-      expect(await cli('migrate', '--yes', '--url', url)).toEqual({
+    for (const target of [['--url', own], configWith({ outbox: {} })]) {
+      expect(await cli('migrate', '--yes', ...target)).toEqual({
         code: 0,
         out: 'The tables are up to date.\n',
         err,
       });
-      expect(await cli('doctor', '--url', url)).toMatchObject({ code: 0, err });
+      expect(await cli('doctor', ...target)).toMatchObject({ code: 0, err });
     }
     expect(await cli('doctor', ...configWith({ outbox: {}, inbox: {} }, own))).toMatchObject({ code: 1 });
-    expect((await cli('migrate', '--inbox', '--yes')).out).toMatch(/^The inbox tables were migrated.*\n$/);
+    expect((await cli('migrate', '--inbox', '--yes', ...configWith({ outbox: {} }))).out).toMatch(
+      /^The inbox tables were migrated.*\n$/,
+    );
     expect((await cli('doctor', '--url', own)).err).not.toContain('inbox');
   });
 

@@ -16,8 +16,9 @@ export function readComponentsSql(table: string): string {
 
 /**
  * The owner of the table $1, unless it also owns the event log $2 or, if there is none, is this role, which would create it.
- * Locks nothing.
+ * If $3 is true, it is also enough that this role has the owner's privileges. Locks nothing.
  */
 export const OTHER_OWNER_SQL = `select t.relowner::regrole::text as owner
 from pg_class t left join pg_class e on e.oid = to_regclass($2)
-where t.oid = to_regclass($1) and pg_get_userbyid(t.relowner) <> coalesce(pg_get_userbyid(e.relowner), current_user)`;
+where t.oid = to_regclass($1) and pg_get_userbyid(t.relowner) <> coalesce(pg_get_userbyid(e.relowner), current_user)
+  and not ($3 and pg_has_role(t.relowner, 'usage'))`;

@@ -198,7 +198,8 @@ export class Session {
 
   private async otherOwnerOf(table: string): Promise<string | undefined> {
     const dataSource = await this.postgres();
-    const [other]: { owner: string }[] = await dataSource.query(OTHER_OWNER_SQL, [table, this.outboxNames.event]);
+    const values = [table, this.outboxNames.event, this.config === undefined];
+    const [other]: { owner: string }[] = await dataSource.query(OTHER_OWNER_SQL, values);
     return other?.owner;
   }
 
