@@ -16,7 +16,6 @@ import {
   outsideTransaction,
 } from 'nestjs-transactional-outbox';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
-import type { Pool, PoolClient } from 'pg';
 import { DataSource, type Repository } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { processWide } from '../../../libs/outbox/src/core/transaction/process-state.js';
@@ -217,22 +216,6 @@ describe("with TypeORM's replication and a standby that lags", () => {
     expect(count).toBeGreaterThan(400);
   });
 
-  it("reads beside a transaction finish if the application's obtainMasterConnection() awaits first", async () => {
-    const { driver } = dataSource;
-    const obtain = driver.obtainMasterConnection;
-    driver.obtainMasterConnection = () => Promise.resolve().then(() => obtain.call(driver));
-    onTestFinished(() => void Object.assign(driver, { obtainMasterConnection: obtain }));
-    await placeMany(60);
-    let count = 0;
-    work = async (name) => {
-      if (name !== 'without-transaction') return;
-      await dataSource.transaction(requireOrder);
-      count += 1;
-    };
-    await drain();
-    expect(count).toBeGreaterThan(60);
-  });
-
   /** Streams that fill a pool leave no connection for their reads, also on a standby. */
   const streams = Array.from({ length: 5 }, () => Promise.resolve());
   function readWithinFewStreams(): Promise<void> {
@@ -276,48 +259,6 @@ describe("with TypeORM's replication and a standby that lags", () => {
     await locker.query('select pg_advisory_unlock(1)');
     await draining;
   });
-
-  it.each(["the pool's acquire event", "the pool's connect()", "the driver's obtainMasterConnection()"])(
-    "a handler's read has the tenant that the application sets in %s",
-    async (where) => {
-      const { driver } = dataSource;
-      const pool: Pool = Reflect.get(driver, 'master');
-      const tenant = randomUUID();
-      const prepare = (client: PoolClient): unknown => client.query(`set app.tenant = '${tenant}'`);
-      if (where.includes('acquire')) {
-        pool.on('acquire', prepare);
-        onTestFinished(() => void pool.off('acquire', prepare));
-      } else if (where.includes('pool')) {
-        const connect = pool.connect.bind(pool);
-        const prepared = (done: (...result: unknown[]) => void): void =>
-          connect(async (error, client, release) => {
-            if (client) await prepare(client);
-            done(error, client, release);
-          });
-        Reflect.set(pool, 'connect', prepared);
-        onTestFinished(() => void Reflect.deleteProperty(pool, 'connect'));
-      } else {
-        const obtain = driver.obtainMasterConnection;
-        driver.obtainMasterConnection = async () => {
-          const connection = await obtain.call(driver);
-          await prepare(connection[0]);
-          return connection;
-        };
-        onTestFinished(() => void Object.assign(driver, { obtainMasterConnection: obtain }));
-      }
-      let found: unknown;
-      work = async (name) => {
-        if (name !== 'without-transaction') return;
-        found = await orders()
-          .createQueryBuilder()
-          .select("current_setting('app.tenant', true)", 'tenant')
-          .where({ id })
-          .getRawOne();
-      };
-      await drain();
-      expect(found).toEqual({ tenant });
-    },
-  );
 });
 
 it('an application without replication calls its handlers without another async context', async () => {

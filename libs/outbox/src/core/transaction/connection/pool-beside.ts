@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
+import { hasHooks } from '../process-state.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import type { ClientClass } from './reserve-login.js';
 
@@ -35,7 +36,8 @@ export function isForwarded(client: PgClient): boolean {
 
 /** The application has replaced `connect`. Such a wrapper can set a role or a tenant, which another pool would lack. */
 export function hasOwnConnect(pool: PgPool): boolean {
-  return Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect;
+  const connect: object = Reflect.get(pool, 'connect');
+  return connect !== pool.constructor.prototype.connect && !hasHooks(connect);
 }
 
 /**

@@ -1,16 +1,19 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { whenSettled } from '../../support/timing.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { withReserve } from '../connection/borrowers.js';
 import { type PgPool, poolOf } from '../connection/pg-client.js';
-import { hasOwnConnect, openBeside, withPool } from '../connection/pool-beside.js';
-import { processWide } from '../process-state.js';
+import { hasOwnConnect, openBeside } from '../connection/pool-beside.js';
+import { markHookedOnce, processWide } from '../process-state.js';
 import { type Hook, hook } from './hook.js';
 
 interface HandlerCall {
   isRunning: boolean;
   /** The next query runner is for a read that TypeORM would have sent to a standby. */
   isRedirecting: boolean;
+  /** Set while such a read asks this pool of the application for a connection. */
+  asks?: PgPool | undefined;
 }
 
 /**
@@ -18,9 +21,6 @@ interface HandlerCall {
  * An AsyncLocalStorage can slow every promise of the process, so it exists only once a DataSource has `replication`.
  */
 const handlers = processWide<{ storage?: AsyncLocalStorage<HandlerCall> }>('handlers', () => ({}));
-
-/** By the application's pool. */
-const readPools = new WeakMap<PgPool, PgPool>();
 
 /** Runs a handler. With TypeORM's `replication`, it reads from the primary, because a standby may lack its event's rows. */
 export function readingFromPrimary<T>(handler: () => Promise<T>): Promise<T> {
@@ -41,6 +41,7 @@ async function runIn<T>(storage: AsyncLocalStorage<HandlerCall>, handler: () => 
 export function primaryReadsHooks(dataSource: DataSource): Hook[] {
   if (!dataSource.driver.isReplicated) return [];
   handlers.storage ??= new AsyncLocalStorage();
+  divertReads(dataSource, poolOf(dataSource));
   return [
     hook(dataSource, 'defaultReplicationModeForReads', (defaultMode, self, args) => {
       const mode = defaultMode.apply(self, args);
@@ -52,25 +53,47 @@ export function primaryReadsHooks(dataSource: DataSource): Hook[] {
   ];
 }
 
-/**
- * Gives a redirected read a connection of a second pool to the primary, which stands in for the standby's. In the
- * application's pool, a read inside `dataSource.transaction()` and a write for each row of a stream would wait for a
- * connection while they hold one. The reserve cannot end that wait, because a few streams would fill it too.
- */
-export function routeNewRunner(dataSource: DataSource, driver: object, runner: QueryRunner): void {
-  const call = handlers.storage?.getStore();
-  if (!call?.isRedirecting) return;
+/** Marks the request for a connection if the runner is for a redirected read. The mark lasts through wrappers that await. */
+export function routeNewRunner(dataSource: DataSource, runner: QueryRunner): void {
+  const { storage } = handlers;
+  const call = storage?.getStore();
+  if (storage === undefined || !call?.isRedirecting) return;
   call.isRedirecting = false;
   wrapMethod(runner, 'connect', (connect, self, args) => {
-    const request = async (): Promise<unknown> => connect.apply(self, args);
     const pool = poolOf(dataSource);
-    // A copy of the driver may have a pool of its own.
-    if (pool === undefined || pool.ending || Reflect.get(driver, 'master') !== pool) return request();
-    // Such a pool lends nothing, but the wait gets a deadline.
-    if (hasOwnConnect(pool)) return withReserve(request);
-    const readPool = readPools.get(pool) ?? openBeside(dataSource, pool, { min: 0 });
-    readPools.set(pool, readPool);
-    // An application's wrapper that awaits before it asks the driver reaches the application's pool after all.
-    return withReserve(() => withPool(driver, readPool, request));
+    divertReads(dataSource, pool);
+    const read: HandlerCall = { isRunning: false, isRedirecting: false, asks: pool };
+    const request = (): Promise<unknown> =>
+      whenSettled(
+        storage.run(read, async () => connect.apply(self, args)),
+        () => {
+          read.asks = undefined; // A new connection keeps this async context.
+        },
+      );
+    // The application's `connect` may bypass the second pool, so the wait needs a deadline.
+    return pool !== undefined && hasOwnConnect(pool) ? withReserve(request) : request();
   });
+}
+
+/** True if the running request for a connection is certain to go to the second pool. */
+export function isDivertedRead(pool: PgPool): boolean {
+  return handlers.storage?.getStore()?.asks === pool && !hasOwnConnect(pool);
+}
+
+/**
+ * Gives each marked request a connection of a second pool to the primary, which stands in for the standby's. In the
+ * application's pool, a read inside `dataSource.transaction()` and a write for each row of a stream would wait for a
+ * connection while they hold one. The reserve cannot end that wait, because a few streams would fill it too.
+ *
+ * The wrapper goes only directly on the method of the class, so every wrapper of the application runs before it.
+ */
+function divertReads(dataSource: DataSource, pool: PgPool | undefined): void {
+  if (pool === undefined || Object.hasOwn(pool, 'connect')) return;
+  let second: PgPool | undefined;
+  const wrapper = wrapMethod(pool, 'connect', (connect, self, args) => {
+    if (handlers.storage?.getStore()?.asks !== pool || pool.ending) return connect.apply(self, args);
+    second ??= openBeside(dataSource, pool, { min: 0 });
+    return connect.apply(second, args);
+  });
+  markHookedOnce(wrapper);
 }
