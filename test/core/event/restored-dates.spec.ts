@@ -105,6 +105,14 @@ describe('a Date that its class does not declare', () => {
     expect(await receiveAs(new Signup(), other)).toEqual({ id: '1', trialEndsAt: AT, other: expected });
   });
 
+  it('reaches a field with a rule beside one whose rule throws on a Date', async () => {
+    @OutboxEvent('account.opened', { aggregate: 'account', aggregateId: 'id' })
+    class Signup {}
+    ValidateBy({ name: 'isAny', validator: { validate: () => true } })(Signup.prototype, 'trialEndsAt');
+    IsTimestamp(Signup.prototype, 'other');
+    expect(await receiveAs(new Signup(), AT)).toEqual({ id: '1', trialEndsAt: AT, other: TEXT });
+  });
+
   it('reaches both fields of a rule that compares them', async () => {
     const IsSameAs = (key: string) =>
       ValidateBy({ name: 'isSameAs', validator: { validate: (at, args) => at <= Object(args?.object)[key] } });

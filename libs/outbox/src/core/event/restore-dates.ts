@@ -13,6 +13,11 @@ interface Slot {
   readonly hasRule: boolean;
 }
 
+interface Field {
+  readonly names: readonly string[];
+  readonly slots: readonly Slot[];
+}
+
 /** What `Date.prototype.toJSON()` returns. */
 const DATE_TEXT = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const ITEM_NUMBER = /(?<=\.)\d+\./g;
@@ -60,19 +65,33 @@ export async function restoreValidDates(instance: object, paths: readonly DatePa
   const fields = [...byField(paths).values()]
     .map((field) => ({ names: namesOf(field[0] ?? []), slots: field.flatMap((path) => slotsAt(instance, path)) }))
     .filter(({ names }) => !returnsString(schema, names));
-  // All dates are set first, because a rule can compare two of them.
+  const withRule = fields.filter(({ slots }) => slots.some(({ hasRule }) => hasRule));
+  // All dates are set at once, because a rule can compare two of them.
   for (const { slots } of fields) setDates(slots);
-  let unproven = fields.filter(({ slots }) => slots.some(({ hasRule }) => hasRule));
-  while (unproven.length > 0) {
-    // A custom rule that expects a string can throw, which counts against every field.
-    const violations = await findViolations(instance).catch(() => [{ path: '' }]);
-    const invalid = violations.map(({ path }) => path.replaceAll(ITEM_NUMBER, ''));
-    const rejected = unproven.filter(({ names }) => invalid.some((path) => `${names.join('.')}.`.startsWith(path)));
-    if (rejected.length === 0) return;
-    for (const { holder, key, text } of rejected.flatMap(({ slots }) => slots)) Reflect.set(holder, key, text);
-    // The violations are limited, so others may have been left out.
-    unproven = unproven.filter((field) => !rejected.includes(field));
+  if (await resetRejected(instance, withRule)) return;
+  // A custom rule that expects a string has thrown, which does not name its field.
+  for (const { slots } of withRule) setTexts(slots);
+  for (const field of withRule) {
+    setDates(field.slots);
+    if (!(await resetRejected(instance, [field]))) setTexts(field.slots);
   }
+}
+
+/** Gives each field whose rules reject its dates their texts again. Returns false if a rule throws. */
+async function resetRejected(instance: object, fields: readonly Field[]): Promise<boolean> {
+  if (fields.length === 0) return true;
+  const violations = await findViolations(instance).catch(() => undefined);
+  if (violations === undefined) return false;
+  const invalid = violations.map(({ path }) => path.replaceAll(ITEM_NUMBER, ''));
+  const rejected = fields.filter(({ names }) => invalid.some((path) => `${names.join('.')}.`.startsWith(path)));
+  for (const { slots } of rejected) setTexts(slots);
+  // The violations are limited, so others may have been left out.
+  const others = fields.filter((field) => !rejected.includes(field));
+  return rejected.length === 0 || resetRejected(instance, others);
+}
+
+function setTexts(slots: readonly Slot[]): void {
+  for (const { holder, key, text } of slots) Reflect.set(holder, key, text);
 }
 
 function setDates(slots: readonly Slot[]): void {
