@@ -19,7 +19,8 @@ export function describeMissingOrder(queue: UnorderedQueue, handlers: readonly G
 
 function expectsOrder({ ordered, source, types, knownClasses = [] }: GuardedHandler): boolean {
   // Only a source knows whether its events are ordered.
-  if ((ordered ?? source === undefined) !== true) return false;
+  const asksForOrder = ordered === undefined ? source === undefined : ordered === true;
+  if (!asksForOrder) return false;
   const mayBeOrdered = (type: string): boolean => {
     const classes = knownClasses.filter((one) => one.type === type);
     return classes.length === 0 || classes.some((one) => one.ordered !== false);

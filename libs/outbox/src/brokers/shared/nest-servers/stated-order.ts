@@ -27,7 +27,7 @@ export async function refuseMissingOrder(servers: readonly QueueServer[], handle
     // Nest also gives a @MessagePattern handler the events that have no caller.
     const mayBeUnaffected = others.length > 0 || methods.some(({ subscription }) => subscription?.isRequest);
     const note =
-      ' For a handler that only responds to requests, or is meant for another server, the second value changes nothing.';
+      " For a handler that only responds to requests, or is meant for another server, 'arrival-per-process' changes nothing.";
     throw new ConfigurationError(mayBeUnaffected ? problem + note : problem);
   }
 }
