@@ -3,6 +3,7 @@ import { type OutboxRootOptions, outsideTransaction } from 'nestjs-transactional
 import type { Pool, PoolClient } from 'pg';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { readingFromPrimary } from '../../../libs/outbox/src/core/transaction/typeorm/primary-reads.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { noted, Order, OrderNoted, startOutboxApp } from '../../support/outbox-app.js';
@@ -103,6 +104,41 @@ describe("with replication, a handler's read passes the application's wrapper", 
     expect(await deliver(60, read)).toEqual(Array(60).fill(FROM_PRIMARY));
     expect(await deliver(POOL_SIZE, readBesideTransaction)).toContainEqual(expect.stringMatching(/second connection/));
   });
+});
+
+describe('with replication, the wait for the second pool', () => {
+  const outbox = { databaseTimeoutMs: 1000 };
+
+  it('outlasts the stall limit while that pool serves other reads', async () => {
+    const { app, deliver } = await start({ afterStart: wrapPool, outbox });
+    const readSlowly = () => app.dataSource.createQueryBuilder().select('pg_sleep(0.1)').fromDummy().getRawOne();
+    const readOften = async () => (await Promise.all(Array.from({ length: 25 * POOL_SIZE }, readSlowly))).length;
+    expect(await deliver(1, readOften)).toEqual([25 * POOL_SIZE]);
+  });
+
+  it('ends at the stall limit if streams hold that pool, and leaves it usable', async () => {
+    const { app, read, deliver } = await start({ beforeStart: listenToPool, outbox });
+    const [full, count] = [gate(), { open: 0 }];
+    async function readInStream(): Promise<void> {
+      const rows = await app.dataSource.createQueryBuilder().select('generate_series(1, 300)').fromDummy().stream();
+      if (++count.open === POOL_SIZE) full.open();
+      try {
+        await full.opened.then(read);
+      } finally {
+        await rows.toArray();
+      }
+    }
+    expect(await deliver(POOL_SIZE, readInStream)).toContainEqual(expect.stringMatching(/provided no connection/));
+    expect(await deliver(10, read)).toEqual(Array(10).fill(FROM_PRIMARY));
+  });
+});
+
+it('with replication, a wrapper of the pool also works after the DataSource is initialized again', async () => {
+  const { app, readBesideTransaction } = await start({ outbox: { databaseTimeoutMs: 1000 } });
+  await app.dataSource.destroy();
+  wrapPool(await app.dataSource.initialize());
+  const reads = Array.from({ length: POOL_SIZE }, () => readingFromPrimary(readBesideTransaction));
+  expect(await Promise.all(reads)).toEqual(Array(POOL_SIZE).fill(FROM_PRIMARY));
 });
 
 it('with replication, transactions that fill the pool can still use the reserve', async () => {

@@ -6,7 +6,7 @@ import { admitStatement, noteNewRunner } from '../scope/separate-writes.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
-import { isDivertedRead, routeNewRunner } from '../typeorm/primary-reads.js';
+import { readPoolOfRequest, routeNewRunner } from '../typeorm/primary-reads.js';
 import { markUnhooked, unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
@@ -37,10 +37,12 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
       const request = (): ConnectionRequest => obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
+      const readPool = readPoolOfRequest(Reflect.get(driver, 'master'));
+      if (readPool !== undefined) return readPool.wait(request, releaseOnArrival);
       const pool = ambient.getStore() && poolOf(dataSource);
       // A copy of the driver may have a pool of its own, and the request may already go to a pool of the library.
       const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isSubstitute(pool);
-      return isOfPool && !isDivertedRead(pool) ? requestConnection(dataSource, pool, driver, request) : request();
+      return isOfPool ? requestConnection(dataSource, pool, driver, request) : request();
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it

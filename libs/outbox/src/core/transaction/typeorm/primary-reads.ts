@@ -4,8 +4,8 @@ import { whenSettled } from '../../support/timing.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { withReserve } from '../connection/borrowers.js';
 import { type PgPool, poolOf } from '../connection/pg-client.js';
-import { hasOwnConnect, openBeside } from '../connection/pool-beside.js';
-import { markHookedOnce, processWide } from '../process-state.js';
+import { ReadPool } from '../connection/read-pool.js';
+import { processWide } from '../process-state.js';
 import { type Hook, hook } from './hook.js';
 
 interface HandlerCall {
@@ -41,8 +41,13 @@ async function runIn<T>(storage: AsyncLocalStorage<HandlerCall>, handler: () => 
 export function primaryReadsHooks(dataSource: DataSource): Hook[] {
   if (!dataSource.driver.isReplicated) return [];
   handlers.storage ??= new AsyncLocalStorage();
-  divertReads(dataSource, poolOf(dataSource));
+  divertReads(dataSource);
   return [
+    hook(dataSource.driver, 'connect', async (connect, self, args) => {
+      const result = await connect.apply(self, args);
+      divertReads(dataSource);
+      return result;
+    }),
     hook(dataSource, 'defaultReplicationModeForReads', (defaultMode, self, args) => {
       const mode = defaultMode.apply(self, args);
       const call = handlers.storage?.getStore();
@@ -61,7 +66,6 @@ export function routeNewRunner(dataSource: DataSource, runner: QueryRunner): voi
   call.isRedirecting = false;
   wrapMethod(runner, 'connect', (connect, self, args) => {
     const pool = poolOf(dataSource);
-    divertReads(dataSource, pool);
     const read: HandlerCall = { isRunning: false, isRedirecting: false, asks: pool };
     const request = (): Promise<unknown> =>
       whenSettled(
@@ -70,30 +74,21 @@ export function routeNewRunner(dataSource: DataSource, runner: QueryRunner): voi
           read.asks = undefined; // A new connection keeps this async context.
         },
       );
-    // The application's `connect` may bypass the second pool, so the wait needs a deadline.
-    return pool !== undefined && hasOwnConnect(pool) ? withReserve(request) : request();
+    // A read that stays in the application's pool needs a deadline there.
+    return pool !== undefined && ReadPool.of(pool) === undefined ? withReserve(request) : request();
   });
 }
 
-/** True if the running request for a connection is certain to go to the second pool. */
-export function isDivertedRead(pool: PgPool): boolean {
-  return handlers.storage?.getStore()?.asks === pool && !hasOwnConnect(pool);
+/** The read pool beside this pool of the application, if the running request for a connection is diverted to it. */
+export function readPoolOfRequest(pool: PgPool | undefined): ReadPool | undefined {
+  return pool !== undefined && isMarkedFor(pool) ? ReadPool.of(pool) : undefined;
 }
 
-/**
- * Gives each marked request a connection of a second pool to the primary, which stands in for the standby's. In the
- * application's pool, a read inside `dataSource.transaction()` and a write for each row of a stream would wait for a
- * connection while they hold one. The reserve cannot end that wait, because a few streams would fill it too.
- *
- * The wrapper goes only directly on the method of the class, so every wrapper of the application runs before it.
- */
-function divertReads(dataSource: DataSource, pool: PgPool | undefined): void {
-  if (pool === undefined || Object.hasOwn(pool, 'connect')) return;
-  let second: PgPool | undefined;
-  const wrapper = wrapMethod(pool, 'connect', (connect, self, args) => {
-    if (handlers.storage?.getStore()?.asks !== pool || pool.ending) return connect.apply(self, args);
-    second ??= openBeside(dataSource, pool, { min: 0 });
-    return connect.apply(second, args);
-  });
-  markHookedOnce(wrapper);
+function isMarkedFor(pool: PgPool): boolean {
+  return handlers.storage?.getStore()?.asks === pool;
+}
+
+function divertReads(dataSource: DataSource): void {
+  const pool = poolOf(dataSource);
+  if (pool !== undefined) ReadPool.attach(dataSource, pool, () => isMarkedFor(pool));
 }
